@@ -6,6 +6,7 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.configs.LogLevels;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.fetch.FetchSessionQuota;
+import io.rowlock.broker.api.share.ShareApis;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.election.PeerObserver;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -154,6 +155,7 @@ public final class Broker {
     private final Authorizer authorizer;
     private final PeerRequests peerRequests;
     private final RelayEnvironment relayEnvironment;
+    private final ShareApis shares;
     private volatile @Nullable ElectionTasks electionTasks;
     private volatile @Nullable ReplicaFetcherManager replication;
 
@@ -237,6 +239,8 @@ public final class Broker {
                 authorizer,
                 quotas,
                 this::shouldDisconnectClients);
+        this.shares =
+                ShareServices.create(stores, threads, liveSettings, partitionServices.partitions(), relayEnvironment);
         this.connections = new ConnectionResources(
                 ConnectionLimits.defaults()
                         .withFrameBytesMax(settings.socketRequestMaxBytes())
@@ -475,6 +479,7 @@ public final class Broker {
     public void read(MetricSink sink) {
         metrics.read(sink, connections.budget());
         partitionServices.read(sink);
+        shares.read(sink);
         coordinators.groups().read(sink);
         coordinators.transactions().coordinator().read(sink);
         quotas.readThrottles(
@@ -506,7 +511,7 @@ public final class Broker {
                         this::awaitServed,
                         fetchSessions,
                         replicaSessions)
-                .table(metadata.image().clusterId(), description, authenticator, authorizer);
+                .table(metadata.image().clusterId(), description, authenticator, authorizer, shares);
     }
 
     /**

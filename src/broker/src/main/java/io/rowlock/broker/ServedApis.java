@@ -58,6 +58,7 @@ import io.rowlock.broker.api.replicas.ElectLeadersHandler;
 import io.rowlock.broker.api.replicas.ListPartitionReassignmentsHandler;
 import io.rowlock.broker.api.sasl.SaslApis;
 import io.rowlock.broker.api.sharegroup.ShareGroupApis;
+import io.rowlock.broker.api.share.ShareApis;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
@@ -143,8 +144,14 @@ final class ServedApis {
     }
 
     /** Builds the table. Call it once. */
-    ApiTable table(String clusterId, NodeDescription node, Authenticator authenticator, Authorizer authorizer) {
+    ApiTable table(
+            String clusterId,
+            NodeDescription node,
+            Authenticator authenticator,
+            Authorizer authorizer,
+            ShareApis shares) {
         serveRecords();
+        shares.register(apis);
         serveCluster();
         serveTopics();
         serveConfigs(node);

@@ -97,6 +97,7 @@ class ArchitectureTest {
                     "io.rowlock.broker.replication..",
                     "io.rowlock.broker.group..",
                     "io.rowlock.broker.transaction..",
+                    "io.rowlock.broker.share..",
                     "io.rowlock.broker.peer..",
                     "io.rowlock.broker.security..")
             .layer("partition")

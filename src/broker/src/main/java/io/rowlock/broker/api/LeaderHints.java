@@ -3,6 +3,7 @@ package io.rowlock.broker.api;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.protocol.ErrorCode;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -86,13 +88,11 @@ public final class LeaderHints {
             }
         }
         if (leaders != null) {
-            List<ProduceResponse.NodeEndpoint> endpoints = new ArrayList<>();
-            leaders.found.forEach((node, endpoint) -> endpoints.add(new ProduceResponse.NodeEndpoint()
+            response.setNodeEndpoints(leaders.endpoints((node, endpoint) -> new ProduceResponse.NodeEndpoint()
                     .setNodeId(node)
                     .setHost(endpoint.host())
                     .setPort(endpoint.port())
                     .setRack(endpoint.rack())));
-            response.setNodeEndpoints(endpoints);
         }
         return response;
     }
@@ -115,30 +115,41 @@ public final class LeaderHints {
             }
         }
         if (leaders != null) {
-            List<FetchResponse.NodeEndpoint> endpoints = new ArrayList<>();
-            leaders.found.forEach((node, endpoint) -> endpoints.add(new FetchResponse.NodeEndpoint()
+            response.setNodeEndpoints(leaders.endpoints((node, endpoint) -> new FetchResponse.NodeEndpoint()
                     .setNodeId(node)
                     .setHost(endpoint.host())
                     .setPort(endpoint.port())
                     .setRack(endpoint.rack())));
-            response.setNodeEndpoints(endpoints);
         }
         return response;
     }
 
     /** The leaders named in one response. */
-    private static final class Leaders {
+    public static final class Leaders {
 
-        private record Address(
+        /** A leader's endpoint on the client's listener. */
+        public record Address(
                 String host, int port, @Nullable String rack) {}
 
         private final MetadataImage image;
         private final String listener;
         private final SortedMap<Integer, Address> found = new TreeMap<>();
 
-        Leaders(MetadataImage image, String listener) {
+        public Leaders(MetadataImage image, String listener) {
             this.image = image;
             this.listener = listener;
+        }
+
+        /** Returns the partition if {@code error} calls for a hint and clients can reach its leader, otherwise null. */
+        public @Nullable PartitionInfo hintFor(PartitionId id, ErrorCode error) {
+            return error == ErrorCode.NOT_LEADER_OR_FOLLOWER ? find(id.topicId(), "", id.index()) : null;
+        }
+
+        /** Describes each leader that was found, in the order of node ids. */
+        public <T> List<T> endpoints(BiFunction<Integer, Address, T> describe) {
+            List<T> endpoints = new ArrayList<>();
+            found.forEach((node, address) -> endpoints.add(describe.apply(node, address)));
+            return endpoints;
         }
 
         /** Returns the partition if clients of this listener can reach its leader, otherwise null. */

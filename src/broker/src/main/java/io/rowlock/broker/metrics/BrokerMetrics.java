@@ -143,6 +143,22 @@ public final class BrokerMetrics {
             "rowlock_outbox_parked_records",
             "Parked outbox rows, counted up to 100,000. Only the active node reports more than 0",
             "source");
+    public static final Metric SHARE_SESSIONS = Metric.gauge("rowlock_share_sessions", "Open share sessions");
+    public static final Metric SHARE_PARTITIONS =
+            Metric.gauge("rowlock_share_partitions", "Share-partitions that this node leads and has in memory");
+    public static final Metric SHARE_ACQUIRED = Metric.counter(
+            "rowlock_share_acquired_records_total", "Records that members of share groups have acquired");
+    public static final Metric SHARE_ACKNOWLEDGED = Metric.counter(
+            "rowlock_share_acknowledged_records_total",
+            "Records acknowledged in share groups, by type: accept, release, reject, renew or gap",
+            "type");
+    public static final Metric SHARE_LOCK_TIMEOUTS = Metric.counter(
+            "rowlock_share_lock_timeouts_total", "Records whose lock expired before their acknowledgement");
+    public static final Metric SHARE_DEAD_LETTERS =
+            Metric.counter("rowlock_share_dead_letters_total", "Records written to dead-letter topics");
+    public static final Metric SHARE_DEAD_LETTER_FAILURES = Metric.counter(
+            "rowlock_share_dead_letter_failures_total",
+            "Failed attempts to write dead letters. The share-partition retries every second");
     public static final Metric TRANSACTIONS_OPEN = Metric.gauge(
             "rowlock_transactions_open",
             "Transactions that this node coordinates and that are ongoing or wait for markers");
@@ -233,6 +249,13 @@ public final class BrokerMetrics {
                 OUTBOX_BACKLOG,
                 OUTBOX_AGE,
                 OUTBOX_PARKED,
+                SHARE_SESSIONS,
+                SHARE_PARTITIONS,
+                SHARE_ACQUIRED,
+                SHARE_ACKNOWLEDGED,
+                SHARE_LOCK_TIMEOUTS,
+                SHARE_DEAD_LETTERS,
+                SHARE_DEAD_LETTER_FAILURES,
                 TRANSACTIONS_OPEN,
                 TRANSACTION_AGE,
                 TRANSACTION_COMMITS,

@@ -1,14 +1,10 @@
 package io.rowlock.broker.outbox;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.partition.PartitionSettings;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.record.BatchValidation;
-import io.rowlock.protocol.record.BatchValidation.Invalid;
-import io.rowlock.protocol.record.BatchValidation.Rewritten;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
@@ -25,16 +21,12 @@ import org.jspecify.annotations.Nullable;
  * @param nowMillis the time for the validation of timestamps
  */
 record BatchEncoder(PartitionSettings settings, long producerId, short producerEpoch, long nowMillis) {
-    /** @param bytes empty unless {@code invalid} is null */
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-    record Encoded(byte[] bytes, @Nullable Invalid invalid) {}
-
     /** The most that a record's encoding adds to its key and value. */
     private static final int RECORD_OVERHEAD_MAX = 36;
 
     private static final int HEADER_OVERHEAD_MAX = 10;
 
-    Encoded encode(List<OutboxRow> rows) {
+    InternalBatch encode(List<OutboxRow> rows) {
         RecordBatchBuilder builder =
                 new RecordBatchBuilder(CompressionType.NONE).producer(producerId, producerEpoch, 0);
         for (OutboxRow row : rows) {
@@ -45,31 +37,12 @@ record BatchEncoder(PartitionSettings settings, long producerId, short producerE
             }
             builder.add(row.timestamp(), wrap(row.key()), wrap(row.value()), headers);
         }
-        ByteBuf batch = builder.build();
-        BatchValidation result = settings.validator().validate(batch);
-        if (!(result instanceof Invalid)
-                && !settings.records().acceptInPlace(new RecordBatch(batch), nowMillis, false)) {
-            result = settings.records().validate(batch, nowMillis, batch.readableBytes());
-        }
-        if (result instanceof Invalid invalid) {
-            return new Encoded(new byte[0], invalid);
-        }
-        ByteBuf accepted = result instanceof Rewritten rewritten ? rewritten.batch() : batch;
-        byte[] bytes = ByteBufUtil.getBytes(accepted);
-        accepted.release();
-        if (bytes.length > settings.log().segmentBytes()) {
-            String message = "a batch of " + bytes.length + " bytes exceeds the segment size of "
-                    + settings.log().segmentBytes();
-            return new Encoded(new byte[0], new Invalid(ErrorCode.MESSAGE_TOO_LARGE, message));
-        }
-        return new Encoded(bytes, null);
+        return InternalBatch.validate(builder.build(), settings, nowMillis);
     }
 
     /** The number of leading rows that fit into one batch, and at least 1. */
     int fitting(List<OutboxRow> rows) {
-        long room = (long) Math.min(
-                        settings.validator().maxBatchBytes(), settings.log().segmentBytes())
-                - RecordBatch.HEADER_BYTES;
+        long room = (long) InternalBatch.maxBytes(settings) - RecordBatch.HEADER_BYTES;
         int count = 0;
         for (OutboxRow row : rows) {
             room -= row.size()

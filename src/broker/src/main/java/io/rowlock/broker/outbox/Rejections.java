@@ -98,7 +98,7 @@ final class Rejections {
         // The second refresh finds topics that another node created first.
         return environment
                 .autoCreation()
-                .createMissing(topics, environment.image().get())
+                .createMissing(topics, Map.of(), environment.image().get())
                 .thenCompose(errors -> environment.refresh().get().thenApply(any -> errors));
     }
 }

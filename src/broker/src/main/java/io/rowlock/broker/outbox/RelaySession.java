@@ -8,6 +8,7 @@ import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.RestoreLock;
 import io.rowlock.broker.security.quota.RequestMeter;
@@ -133,7 +134,7 @@ final class RelaySession {
             lane.giveUp("its batch may no longer be written to topic " + topic.name());
             return;
         }
-        BatchEncoder.Encoded encoded = new BatchEncoder(
+        InternalBatch encoded = new BatchEncoder(
                         environment.settings().apply(topic),
                         batch.producerId(),
                         batch.producerEpoch(),

@@ -10,6 +10,7 @@ import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.BatchValidation;
@@ -195,7 +196,7 @@ final class RoundPlan {
             Lane lane, List<OutboxRow> candidates, BatchEncoder encoder, LogPosition position) {
         List<OutboxRow> rows = candidates;
         int count = encoder.fitting(rows);
-        BatchEncoder.Encoded encoded = encoder.encode(rows.subList(0, count));
+        InternalBatch encoded = encoder.encode(rows.subList(0, count));
         if (encoded.invalid() != null) {
             rows = validRows(lane, candidates, encoder);
             // Valid rows can still form an invalid batch, if compression enlarges it.

@@ -5,6 +5,7 @@ import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.Records;
 import io.rowlock.protocol.TransferableRecords;
 import io.rowlock.protocol.message.FetchResponse;
+import io.rowlock.protocol.message.ShareFetchResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Releases the file and buffer references that responses hold. */
@@ -19,6 +20,8 @@ final class ResponseRecords {
                     release(partition.records());
                 }
             }
+        } else if (response instanceof ShareFetchResponse fetch) {
+            fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> release(partition.records())));
         }
     }
 

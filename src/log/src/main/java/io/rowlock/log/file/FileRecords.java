@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,17 @@ public final class FileRecords implements TransferableRecords {
             throw truncated();
         }
         return sent;
+    }
+
+    /** Returns a scanner over the batches, which reports their positions in the file. These records must not be empty. */
+    public BatchScanner batches() {
+        return new BatchScanner(
+                Objects.requireNonNull(file), (int) position, (int) position + size, BatchScanner.LOOKUP_BUFFER_BYTES);
+    }
+
+    /** Returns the batches between two positions in the file. The result takes over the file reference. */
+    public FileRecords narrow(int fromPosition, int toPosition) {
+        return new FileRecords(file, fromPosition, toPosition - fromPosition);
     }
 
     /** Loads the range into the page cache, so that sending it does not block. Blocks on the disk. */

@@ -100,7 +100,8 @@ public final class AutoTopicCreation {
      * Creates the topics that {@code image} lacks, and completes with the reason for each one that was rejected. Fails if the store
      * fails or the disk is full, because a later attempt may succeed.
      */
-    public CompletionStage<Map<String, String>> createMissing(Collection<String> names, MetadataImage image) {
+    public CompletionStage<Map<String, String>> createMissing(
+            Collection<String> names, Map<String, String> configs, MetadataImage image) {
         if (creator.isDiskFull()) {
             return CompletableFuture.failedFuture(new IllegalStateException("the disk is too full to create a topic"));
         }
@@ -108,7 +109,7 @@ public final class AutoTopicCreation {
         List<NewTopic> wanted = new ArrayList<>();
         TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat, creator.ignoresCase());
         for (String name : names) {
-            TopicDecision decision = planner.plan(name);
+            TopicDecision decision = planner.plan(name, configs);
             if (decision instanceof Reject reject) {
                 errors.put(name, reject.message());
             } else if (decision instanceof Create create) {

@@ -62,9 +62,19 @@ final class TopicPlanner {
 
     /** Plans a topic with the default settings. */
     TopicDecision plan(String name) {
-        return plan(
-                new CreatableTopic().setName(name).setNumPartitions(USE_DEFAULT).setReplicationFactor((short)
-                        USE_DEFAULT));
+        return plan(name, Map.of());
+    }
+
+    TopicDecision plan(String name, Map<String, String> configs) {
+        return plan(new CreatableTopic()
+                .setName(name)
+                .setNumPartitions(USE_DEFAULT)
+                .setReplicationFactor((short) USE_DEFAULT)
+                .setConfigs(configs.entrySet().stream()
+                        .map(each -> new CreatableTopicConfig()
+                                .setName(each.getKey())
+                                .setValue(each.getValue()))
+                        .toList()));
     }
 
     TopicDecision plan(CreatableTopic requested) {

@@ -1,11 +1,16 @@
 package io.rowlock.broker.security.quota;
 
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.Records;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ShareFetchRequest;
+import io.rowlock.protocol.message.ShareFetchResponse;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Charges one request to its client's quotas, and collects how long the client has to wait afterwards. Confined to the connection's
@@ -37,11 +42,18 @@ public final class RequestMeter {
         if (request instanceof ProduceRequest) {
             charge(QuotaKey.PRODUCER_BYTE_RATE, bytes);
         } else if (request instanceof FetchRequest fetch) {
-            ClientQuotas.Limit limit = quotas.forClient(QuotaKey.CONSUMER_BYTE_RATE, user, clientId);
-            if (limit != null && limit.value() < fetch.maxBytes()) {
-                fetch.setMaxBytes((int) limit.value()).setMinBytes(Math.min(fetch.minBytes(), fetch.maxBytes()));
+            int max = fetchBytesMax();
+            if (max < fetch.maxBytes()) {
+                fetch.setMaxBytes(max).setMinBytes(Math.min(fetch.minBytes(), max));
             }
+        } else if (request instanceof ShareFetchRequest fetch) {
+            fetch.setMaxBytes(Math.min(fetch.maxBytes(), fetchBytesMax()));
         }
+    }
+
+    private int fetchBytesMax() {
+        ClientQuotas.Limit limit = quotas.forClient(QuotaKey.CONSUMER_BYTE_RATE, user, clientId);
+        return limit == null ? Integer.MAX_VALUE : (int) limit.value();
     }
 
     /** Charges the time that the event loop has spent on the request. Only the first call counts. */
@@ -56,14 +68,21 @@ public final class RequestMeter {
     public void onResponse(ApiMessage response) {
         onWorkDone();
         if (response instanceof FetchResponse fetch) {
-            charge(
-                    QuotaKey.CONSUMER_BYTE_RATE,
-                    fetch.responses().stream()
-                            .flatMap(topic -> topic.partitions().stream())
-                            .map(FetchResponse.PartitionData::records)
-                            .mapToDouble(records -> records == null ? 0 : records.sizeInBytes())
-                            .sum());
+            chargeRecords(fetch.responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .map(FetchResponse.PartitionData::records));
+        } else if (response instanceof ShareFetchResponse fetch) {
+            chargeRecords(fetch.responses().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .map(ShareFetchResponse.PartitionData::records));
         }
+    }
+
+    private void chargeRecords(Stream<@Nullable Records> sent) {
+        charge(
+                QuotaKey.CONSUMER_BYTE_RATE,
+                sent.mapToDouble(records -> records == null ? 0 : records.sizeInBytes())
+                        .sum());
     }
 
     /**

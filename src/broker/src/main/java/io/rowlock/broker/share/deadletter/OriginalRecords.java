@@ -1,0 +1,85 @@
+package io.rowlock.broker.share.deadletter;
+
+import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.share.records.DeadLetter;
+import io.rowlock.log.ReadResult;
+import io.rowlock.log.file.BatchScanner;
+import io.rowlock.protocol.record.InvalidRecordsException;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordReader;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Copies the keys and values of failed records into their dead letters. Blocks on the disk. */
+final class OriginalRecords {
+    private static final System.Logger LOG = System.getLogger(OriginalRecords.class.getName());
+    private static final long DECOMPRESSED_BYTES_MAX = 128 << 20;
+
+    private final PartitionView view;
+    private final List<DeadLetter> letters;
+    private final DeadLetterBatch target;
+    private boolean full;
+
+    private OriginalRecords(PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) {
+        this.view = view;
+        this.letters = letters;
+        this.target = target;
+    }
+
+    /** Adds the first letters, as many as fit. A record that has left the log or cannot be decoded gets only headers. */
+    static void copy(PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) throws IOException {
+        OriginalRecords originals = new OriginalRecords(view, letters, target);
+        while (originals.nextOffset() != Long.MAX_VALUE) {
+            originals.copyNextBatch();
+        }
+    }
+
+    /** The offset of the next letter, or {@link Long#MAX_VALUE} at the end. */
+    private long nextOffset() {
+        return full || target.count() == letters.size()
+                ? Long.MAX_VALUE
+                : letters.get(target.count()).offset();
+    }
+
+    private void copyNextBatch() throws IOException {
+        long last = nextOffset();
+        if (view.leaderLog().read(last, view.endOffset(), 1, true) instanceof ReadResult.FetchSlice slice
+                && slice.records().sizeInBytes() > 0) {
+            try {
+                BatchScanner scanner = slice.records().batches();
+                if (scanner.next()) {
+                    last = scanner.batch().lastOffset();
+                    copyFrom(scanner.load());
+                }
+            } finally {
+                slice.records().release();
+            }
+        }
+        addMissingUpTo(last);
+    }
+
+    private void copyFrom(RecordBatch batch) {
+        try (RecordReader reader = RecordReader.open(batch, DECOMPRESSED_BYTES_MAX)) {
+            while (nextOffset() <= batch.lastOffset() && reader.next()) {
+                addMissingUpTo(reader.offset() - 1);
+                if (reader.offset() == nextOffset()) {
+                    add(reader.key(), reader.value());
+                }
+            }
+        } catch (InvalidRecordsException e) {
+            LOG.log(System.Logger.Level.WARNING, "Dead letters omit the records of {0}: {1}", batch, e.getMessage());
+        }
+    }
+
+    private void addMissingUpTo(long offset) {
+        while (nextOffset() <= offset) {
+            add(null, null);
+        }
+    }
+
+    private void add(@Nullable ByteBuf key, @Nullable ByteBuf value) {
+        full = !target.add(letters.get(target.count()), key, value);
+    }
+}

@@ -1,0 +1,15 @@
+package io.rowlock.broker.share.records;
+
+/** One acknowledgement type for consecutive offsets. Both ends are inclusive. */
+public record Acknowledgement(long firstOffset, long lastOffset, Type type) {
+
+    /** The types, in the order of their ids in the protocol. */
+    public enum Type {
+        /** The offset has no record. */
+        GAP,
+        ACCEPT,
+        RELEASE,
+        REJECT,
+        RENEW
+    }
+}
