@@ -7,6 +7,7 @@ import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.security.acl.PatternType;
 import io.rowlock.broker.security.acl.Permission;
 import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
@@ -202,6 +203,20 @@ class EveryApiAuthorizationTest {
                 .filter(key -> key.id() == api.apiKey())
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void aShareSessionChecksItsTopicsInEveryRequest() throws IOException {
+        GuardedRequests requests = newTopicAndGroup();
+        try (ShareMember member = new ShareMember(secured.broker, requests.group(), "member", requests.topicId())) {
+            member.send(member.nextFetch());
+            secured.enforce(SecuredBroker.allow(AclOperation.READ, ResourceType.GROUP, requests.group()));
+
+            assertThat(errors(member.send(member.nextFetch().setTopics(List.of()))))
+                    .containsExactly(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+            assertThat(member.acknowledge(0, 0, Acknowledgement.Type.ACCEPT))
+                    .isEqualTo(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+        }
     }
 
     @Test

@@ -129,6 +129,7 @@ class EveryVersionTest {
                     SaslBroker.TESTED_APIS,
                     AclApisTest.SERVED,
                     QuotaTest.SERVED,
+                    ShareFetchTest.SERVED,
                     ShareGroupVersionsTest.SERVED,
                     TransactionVersionsTest.SERVED)
             .flatMap(Set::stream)

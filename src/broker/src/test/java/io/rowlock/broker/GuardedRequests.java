@@ -79,6 +79,7 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ShareAcknowledgeRequest;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.UnregisterBrokerRequest;
 import io.rowlock.protocol.message.UpdateFeaturesRequest;
@@ -101,6 +102,10 @@ record GuardedRequests(String topic, UUID topicId, String group) {
         return switch (api) {
             case PRODUCE -> needs(produce(version), onTopic(WRITE));
             case FETCH -> needs(fetch(version), onTopic(READ));
+            case SHARE_FETCH -> needs(ShareMember.opening(group, "member", topicId), onGroup(READ), onTopic(READ));
+            // A topic's right is checked only in a session, which EveryApiAuthorizationTest opens in a separate test.
+            case SHARE_ACKNOWLEDGE ->
+                needs(new ShareAcknowledgeRequest().setGroupId(group).setMemberId("member"), onGroup(READ));
             case LIST_OFFSETS ->
                 needs(
                         new ListOffsetsRequest()

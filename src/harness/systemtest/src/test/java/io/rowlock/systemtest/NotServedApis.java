@@ -13,10 +13,8 @@ final class NotServedApis {
                     "the consumer group protocol (KIP-848) is not supported; use the classic protocol",
                     List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE)),
             entry(
-                    "share groups (KIP-932) are not supported",
+                    "only Kafka's brokers send these to each other; the state of share groups is stored in PostgreSQL",
                     List.of(
-                            ApiKeys.SHARE_FETCH,
-                            ApiKeys.SHARE_ACKNOWLEDGE,
                             ApiKeys.INITIALIZE_SHARE_GROUP_STATE,
                             ApiKeys.READ_SHARE_GROUP_STATE,
                             ApiKeys.WRITE_SHARE_GROUP_STATE,

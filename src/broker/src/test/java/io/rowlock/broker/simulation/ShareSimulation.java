@@ -1,0 +1,67 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.broker.partition.storage.Durability;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Simulates a share group under faults. Returns the failure of a seed, or null. Also runs inside a mutant. */
+public final class ShareSimulation implements LongFunction<@Nullable String> {
+    /** These faults protect only the cluster's main topic from data loss, and not the dead-letter topic. */
+    private static final Set<String> OMITTED_FAULTS =
+            Set.of("replaced disk", "older copy of a disk", "failing disk", "other durability");
+
+    @Override
+    public @Nullable String apply(long seed) {
+        try {
+            run(seed);
+            return null;
+        } catch (RuntimeException | AssertionError e) {
+            return e.toString();
+        }
+    }
+
+    static EventCounts run(long seed) {
+        SimWorld world = new SimWorld(
+                seed,
+                Durability.FSYNC,
+                Map.of(
+                        "replica.lag.time.max.ms", "4000",
+                        "group.share.min.record.lock.duration.ms", "1000",
+                        "group.share.record.lock.duration.ms", "2000",
+                        "group.share.delivery.count.limit", "3"));
+        SimCluster cluster = new SimCluster(world, 3);
+        ShareWorkload workload = new ShareWorkload(cluster);
+        Faults faults = new Faults(
+                cluster,
+                Faults.KINDS.stream()
+                        .filter(kind -> !OMITTED_FAULTS.contains(kind.name()))
+                        .toList());
+        cluster.createTopic(1 + world.random.nextInt(2));
+        cluster.nodes.forEach(SimNode::start);
+        advance(cluster, 1);
+        workload.start();
+        faults.begin();
+        advance(cluster, 20);
+        faults.end();
+        workload.finish();
+        // Pauses and late store calls end within this time.
+        for (int seconds = 0; seconds < 10 || !workload.hasConverged(cluster.topicInfo()); seconds++) {
+            if (seconds > 90) {
+                throw new AssertionError("the group has a backlog 90 s after the last fault: "
+                        + world.groupStore.shares().contents() + cluster);
+            }
+            cluster.nodes.forEach(SimNode::start);
+            advance(cluster, 1);
+        }
+        workload.checkFinalState(cluster.topicInfo());
+        return world.events;
+    }
+
+    private static void advance(SimCluster cluster, int seconds) {
+        cluster.world.scheduler.advance(Duration.ofSeconds(seconds));
+        cluster.world.requireNoFailure();
+    }
+}
