@@ -266,8 +266,9 @@ public record BenchTarget(
     /** Deletes a topic, and waits until the brokers and the file system have finished with its files. */
     public void deleteTopicAndFiles(String topic) {
         deleteTopic(topic);
-        Wait.await(name + " deletes the files of " + topic)
-                .until(() -> servers.stream()
+        Wait.until(
+                name + " deletes the files of " + topic,
+                () -> servers.stream()
                         .flatMap(server -> Stream.ofNullable(
                                 server.dataDirectory().toFile().list()))
                         .flatMap(Arrays::stream)
