@@ -277,7 +277,7 @@ public final class BrokerInProcess implements AutoCloseable {
         return Wait.result(peerListener.start());
     }
 
-    long brokerEpoch() {
+    public long brokerEpoch() {
         return membership.brokerEpoch();
     }
 
@@ -318,7 +318,7 @@ public final class BrokerInProcess implements AutoCloseable {
         return timers;
     }
 
-    String bootstrap() {
+    public String bootstrap() {
         return "127.0.0.1:" + port;
     }
 

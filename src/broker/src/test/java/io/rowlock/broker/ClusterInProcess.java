@@ -20,11 +20,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** Several whole brokers in this process: real disks, real sockets, one store in memory. */
-final class ClusterInProcess implements AutoCloseable {
+public final class ClusterInProcess implements AutoCloseable {
 
     private final SystemRandom random = new SystemRandom();
     private final SystemClock clock = new SystemClock();
-    final InMemoryMetadataStore store = new InMemoryMetadataStore(clock, random);
+    public final InMemoryMetadataStore store = new InMemoryMetadataStore(clock, random);
     final InMemoryGroupStore groups = new InMemoryGroupStore(store, clock);
     private final SortedMap<Integer, BrokerInProcess> running = new TreeMap<>();
     private final Path data;
@@ -33,7 +33,8 @@ final class ClusterInProcess implements AutoCloseable {
     private int topics;
 
     /** Of nodes 1 to {@code nodes}. */
-    ClusterInProcess(Path data, int nodes, Durability durability, Map<String, String> settings) throws IOException {
+    public ClusterInProcess(Path data, int nodes, Durability durability, Map<String, String> settings)
+            throws IOException {
         this.data = data;
         this.durability = durability;
         this.settings = settings;
@@ -43,7 +44,7 @@ final class ClusterInProcess implements AutoCloseable {
     }
 
     /** Starts a node, also one that was there before, on its own directory. */
-    BrokerInProcess start(int id) throws IOException {
+    public BrokerInProcess start(int id) throws IOException {
         return start(id, store);
     }
 
@@ -55,12 +56,12 @@ final class ClusterInProcess implements AutoCloseable {
     }
 
     /** Stops a node as SIGTERM does, but leaves what it leads to it. */
-    void stop(int id) throws IOException {
+    public void stop(int id) throws IOException {
         Objects.requireNonNull(running.remove(id)).close();
     }
 
     /** Has others lead what the node leads; it leaves the in-sync replicas until it registers anew. */
-    void handOver(int id) {
+    public void handOver(int id) {
         Wait.result(store.beginControlledShutdown(id, node(id).brokerEpoch()));
     }
 
@@ -68,12 +69,12 @@ final class ClusterInProcess implements AutoCloseable {
         return data.resolve("node-" + id);
     }
 
-    BrokerInProcess node(int id) {
+    public BrokerInProcess node(int id) {
         return Objects.requireNonNull(running.get(id));
     }
 
     /** Creates a topic whose partitions all have these replicas, the first of which leads; returns when all serve it. */
-    TopicInfo create(int partitions, List<Integer> replicas, Map<String, String> configs) {
+    public TopicInfo create(int partitions, List<Integer> replicas, Map<String, String> configs) {
         UUID id = random.uuid();
         Wait.result(store.createTopics(List.of(
                 new NewTopic(id, "topic-" + topics++, false, Collections.nCopies(partitions, replicas), configs))));
@@ -82,7 +83,7 @@ final class ClusterInProcess implements AutoCloseable {
         return topic(id);
     }
 
-    TopicInfo topic(UUID id) {
+    public TopicInfo topic(UUID id) {
         return Wait.result(store.changesSince(0)).topics().stream()
                 .filter(each -> each.id().equals(id))
                 .findFirst()

@@ -287,7 +287,7 @@ public final class BrokerConfigs {
 
     /** Whether the setting can change at run time, as in Kafka (KIP-226). */
     public static boolean isDynamic(String name) {
-        return DYNAMIC.contains(name) && ALL.containsKey(name);
+        return (DYNAMIC.contains(name) && ALL.containsKey(name)) || ReassignmentConfigs.contains(name);
     }
 
     private static List<Setting> withTopicDefaults() {
@@ -295,6 +295,7 @@ public final class BrokerConfigs {
         all.addAll(AuthorizationConfigs.ALL);
         all.addAll(GroupConfigs.brokerSettings());
         all.addAll(LeadershipConfigs.ALL);
+        all.addAll(ReassignmentConfigs.ALL);
         all.addAll(ReplicationConfigs.ALL);
         all.addAll(SaslConfigs.ALL);
         all.addAll(TransactionConfigs.ALL);

@@ -21,7 +21,9 @@ public final class BrokerSettings {
     /** The longest duration that fits into nanoseconds: 292 years. */
     static final long DURATION_MS_MAX = Long.MAX_VALUE / 1_000_000;
 
-    private static final Set<String> THROTTLE_RATES = Set.of(
+    private static final Set<String> LISTED_ONLY_IF_SET = Set.of(
+            ReassignmentConfigs.CORDONED_NODE_IDS.name(),
+            ReassignmentConfigs.THROTTLED_RATE.name(),
             ReplicationConfigs.LEADER_THROTTLED_RATE.name(),
             ReplicationConfigs.FOLLOWER_THROTTLED_RATE.name(),
             "replica.alter.log.dirs.io.max.bytes.per.second");
@@ -187,6 +189,7 @@ public final class BrokerSettings {
     public static BrokerSettings of(Map<String, String> values) {
         Map<String, String> explicit = new TreeMap<>();
         new TreeMap<>(values).forEach((name, value) -> explicit.put(name, BrokerConfigs.accept(name, value)));
+        ReassignmentConfigs.rejectIn(explicit);
         BrokerSettings settings = new BrokerSettings(explicit, Map.of(), Map.of());
         settings.checkConsistency();
         return settings;
@@ -200,6 +203,7 @@ public final class BrokerSettings {
      * @throws InvalidSettingException if values are inconsistent
      */
     public BrokerSettings with(BrokerOverrides overrides, int thisNode) {
+        ReassignmentConfigs.rejectIn(overrides.ofNode(thisNode));
         BrokerSettings settings = new BrokerSettings(staticValues, overrides.allNodes(), overrides.ofNode(thisNode));
         settings.checkConsistency();
         return settings;
@@ -389,7 +393,7 @@ public final class BrokerSettings {
         return BrokerConfigs.all().stream()
                 .map(setting -> new SettingValue(setting, valueOrNull(setting), candidates(setting.name())))
                 .filter(value -> value.source() != SettingSource.DEFAULT_CONFIG
-                        || !THROTTLE_RATES.contains(value.setting().name()))
+                        || !LISTED_ONLY_IF_SET.contains(value.setting().name()))
                 .toList();
     }
 

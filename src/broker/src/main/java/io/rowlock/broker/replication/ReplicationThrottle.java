@@ -2,7 +2,9 @@ package io.rowlock.broker.replication;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.config.ReassignmentConfigs;
 import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.Map;
@@ -15,16 +17,10 @@ import java.util.stream.Stream;
 
 /**
  * Limits the replication rate of throttled replicas on this node, on either the leader or the follower side (KIP-73).
+ * {@link ReassignmentConfigs#THROTTLED_RATE} is a second limit, for the replicas that reassignments add.
  * Replicas in the ISR are neither throttled nor counted. Thread-safe, never blocks.
  */
 public final class ReplicationThrottle {
-
-    /** Unused quota expires after this time. */
-    private static final double BURST_SECONDS = 1;
-    /** The longest pause, after which the caller checks again, because the rate may have changed. */
-    private static final double PAUSE_SECONDS_MAX = 1;
-
-    private static final double NANOS_PER_SECOND = 1e9;
 
     private static final String ALL = "*";
     private static final int LISTS_MAX = 1_000;
@@ -33,14 +29,10 @@ public final class ReplicationThrottle {
     private final LongSupplier bytesPerSecond;
     private final Supplier<MetadataImage> image;
     private final int nodeId;
-    private final Clock clock;
+    private final ByteRate listedReplicas;
+    private final ByteRate addedReplicas;
     /** The throttled partitions on this node, cached by the text of the topic setting. */
     private final Map<String, Set<Integer>> lists = new ConcurrentHashMap<>();
-
-    /** The bytes copied beyond the rate, or the allowed burst if negative. Guarded by this. */
-    private double debt;
-
-    private long countedNanos;
 
     /**
      * @param topicSetting the name of the topic setting that lists the throttled replicas
@@ -54,43 +46,48 @@ public final class ReplicationThrottle {
         this.bytesPerSecond = bytesPerSecond;
         this.image = image;
         this.nodeId = nodeId;
-        this.clock = clock;
-        this.countedNanos = clock.monotonicNanos();
+        this.listedReplicas = new ByteRate(clock);
+        this.addedReplicas = new ByteRate(clock);
     }
 
     /** Zero if {@code follower} may fetch the partition now, otherwise the delay before the caller checks again. */
     public Duration pause(PartitionId partition, int follower) {
         long rate = bytesPerSecond.getAsLong();
-        if (rate == Long.MAX_VALUE || !isThrottled(partition, follower)) {
-            return Duration.ZERO;
-        }
-        synchronized (this) {
-            updateDebt(rate);
-            if (debt <= 0 && rate > 0) {
-                return Duration.ZERO;
-            }
-            double seconds = rate == 0 ? PAUSE_SECONDS_MAX : Math.min(PAUSE_SECONDS_MAX, debt / rate);
-            return Duration.ofNanos(1 + (long) (seconds * NANOS_PER_SECOND));
-        }
+        Duration listed =
+                rate != Long.MAX_VALUE && isThrottled(partition, follower) ? listedReplicas.pause(rate) : Duration.ZERO;
+        long addedRate = rateIfAdded(partition, follower);
+        Duration added = addedRate == Long.MAX_VALUE ? Duration.ZERO : addedReplicas.pause(addedRate);
+        return listed.compareTo(added) > 0 ? listed : added;
     }
 
     /** Counts the bytes of the partition that {@code follower} fetched. */
     public void record(PartitionId partition, int follower, int bytes) {
-        long rate = bytesPerSecond.getAsLong();
-        if (rate == Long.MAX_VALUE || bytes == 0 || !isThrottled(partition, follower)) {
+        if (bytes == 0) {
             return;
         }
-        synchronized (this) {
-            updateDebt(rate);
-            debt += bytes;
+        long rate = bytesPerSecond.getAsLong();
+        if (rate != Long.MAX_VALUE && isThrottled(partition, follower)) {
+            listedReplicas.record(rate, bytes);
+        }
+        long addedRate = rateIfAdded(partition, follower);
+        if (addedRate != Long.MAX_VALUE) {
+            addedReplicas.record(addedRate, bytes);
         }
     }
 
-    private void updateDebt(long rate) {
-        long now = clock.monotonicNanos();
-        double paid = (now - countedNanos) / NANOS_PER_SECOND * rate;
-        debt = Math.max(-rate * BURST_SECONDS, debt - paid);
-        countedNanos = now;
+    /** Returns the rate of reassignments if one is adding this replica, otherwise {@link Long#MAX_VALUE}. */
+    private long rateIfAdded(PartitionId partition, int follower) {
+        MetadataImage now = image.get();
+        long rate = ReassignmentConfigs.throttledRate(now.brokerOverrides().allNodes());
+        TopicInfo topic = rate == Long.MAX_VALUE ? null : now.topic(partition.topicId());
+        if (topic == null || partition.index() >= topic.partitions().size()) {
+            return Long.MAX_VALUE;
+        }
+        PartitionInfo info = topic.partitions().get(partition.index());
+        return info.addingReplicas().contains(follower)
+                        && !info.inSyncReplicas().contains(follower)
+                ? rate
+                : Long.MAX_VALUE;
     }
 
     private boolean isThrottled(PartitionId partition, int follower) {

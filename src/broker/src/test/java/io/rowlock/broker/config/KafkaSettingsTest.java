@@ -70,6 +70,8 @@ class KafkaSettingsTest {
                         .map(Setting::name)
                         .filter(name -> !List.of(
                                         "record.validation",
+                                        "cordoned.node.ids",
+                                        "reassignment.throttled.rate",
                                         "super.users",
                                         "allow.everyone.if.no.acl.found",
                                         "controlled.shutdown.min.isr.wait.ms",

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.config.BrokerOverrides;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,36 @@ class ReplicationThrottleTest {
         assertThat(throttle.pause(partition(0), NEW)).isZero();
         throttle.record(partition(0), NEW, 1_000_000);
         assertThat(throttle.pause(partition(0), NEW)).isPositive();
+        assertThat(throttle.pause(partition(0), IN_SYNC)).isZero();
+        assertThat(throttle.pause(partition(1), NEW)).isZero();
+    }
+
+    @Test
+    void theRateOfReassignmentsAppliesOnlyToAddedReplicasOutsideTheIsr() {
+        List<Integer> all = List.of(NODE, IN_SYNC, NEW);
+        List<Integer> isr = List.of(NODE, IN_SYNC);
+        List<PartitionInfo> partitions = List.of(
+                new PartitionInfo(0, NODE, 1, 1, all, isr)
+                        .withReplicas(NODE, all, isr, List.of(IN_SYNC, NEW), List.of()),
+                new PartitionInfo(1, NODE, 1, 1, all, isr));
+        MetadataImage image = MetadataImage.EMPTY.apply(new MetadataDelta(
+                1,
+                true,
+                "c",
+                List.of(),
+                List.of(new TopicInfo(TOPIC, "t", false, partitions, Map.of())),
+                Set.of(),
+                Map.of(),
+                BrokerOverrides.NONE.withAllNodes(Map.of("reassignment.throttled.rate", "1000")),
+                MetadataEntries.NONE));
+        ReplicationThrottle throttle =
+                new ReplicationThrottle("throttled", () -> Long.MAX_VALUE, () -> image, NODE, time);
+
+        throttle.record(partition(0), IN_SYNC, 1_000_000);
+        throttle.record(partition(1), NEW, 1_000_000);
+        throttle.record(partition(0), NEW, 500);
+
+        assertThat(throttle.pause(partition(0), NEW)).isBetween(Duration.ofMillis(500), Duration.ofMillis(501));
         assertThat(throttle.pause(partition(0), IN_SYNC)).isZero();
         assertThat(throttle.pause(partition(1), NEW)).isZero();
     }

@@ -3,6 +3,7 @@ package io.rowlock.broker.api.topics;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.config.ReassignmentConfigs;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
@@ -18,6 +19,7 @@ public final class Placement {
 
     private final MetadataImage image;
     private final List<NodeInfo> active;
+    private final List<NodeInfo> uncordoned;
     private @Nullable ReplicaPlacer spread;
 
     Placement(MetadataImage image) {
@@ -26,6 +28,10 @@ public final class Placement {
                 .filter(NodeInfo::isActive)
                 .sorted(Comparator.comparingInt(NodeInfo::id))
                 .toList();
+        Set<Integer> cordoned =
+                ReassignmentConfigs.cordoned(image.brokerOverrides().allNodes());
+        this.uncordoned =
+                active.stream().filter(node -> !cordoned.contains(node.id())).toList();
     }
 
     /** Returns the error if this replication factor (1 or more) cannot be reached, otherwise null. */
@@ -37,6 +43,9 @@ public final class Placement {
         } else if (replicationFactor > active.size()) {
             reason = "The target replication factor of " + replicationFactor + " cannot be reached because only "
                     + active.size() + " broker(s) are registered.";
+        } else if (replicationFactor > uncordoned.size()) {
+            reason = "Only " + uncordoned.size() + " of " + active.size()
+                    + " broker(s) are not cordoned. Add a node, or run rowlock cluster uncordon.";
         }
         return reason == null
                 ? null
@@ -46,7 +55,7 @@ public final class Placement {
     }
 
     /**
-     * Replicas for the partitions of a new topic on active nodes, as {@link ReplicaPlacer} chooses them.
+     * Replicas for the partitions of a new topic on active nodes that are not cordoned, as {@link ReplicaPlacer} chooses them.
      *
      * @param replicationFactor that was {@linkplain #checkReplicationFactor checked}
      */
@@ -59,7 +68,7 @@ public final class Placement {
             List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
         ReplicaPlacer over = spread;
         if (over == null) {
-            over = new ReplicaPlacer(active, random);
+            over = new ReplicaPlacer(uncordoned, random);
             spread = over;
         }
         return over.place(existing, partitions, replicationFactor);

@@ -14,6 +14,8 @@ import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.UnregisterResult;
+import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.broker.config.ReassignmentConfigs;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -106,6 +108,11 @@ final class RegistrationRules {
         tx.update(rows, (partition, row) -> row.with(without.apply(row.info())).withoutLastIsrMember(id));
         FeatureRules.onUnregistered(tx.entries(), id);
         AuthenticatingNodes.declare(tx.entries(), id, false);
+        BrokerOverrides configs = tx.read().brokerConfigs();
+        BrokerOverrides uncordoned = ReassignmentConfigs.uncordon(configs, id);
+        if (!uncordoned.equals(configs)) {
+            tx.add(new MetadataChange.BrokerConfigsChanged(uncordoned));
+        }
         tx.add(new MetadataChange.NodeUnregistered(id));
         return UnregisterResult.UNREGISTERED;
     }
