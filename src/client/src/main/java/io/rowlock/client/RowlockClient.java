@@ -5,8 +5,10 @@ import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.consumer.StartSpec;
 import io.rowlock.client.internal.metadata.ClientMetadata;
+import io.rowlock.client.internal.network.ApiRange;
 import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.ConnectionPool;
+import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.client.internal.producer.Sender;
 import io.rowlock.client.internal.transaction.TransactionManager;
 import io.rowlock.net.BoundedLog;
@@ -21,6 +23,7 @@ import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.TimestampType;
 import io.smallrye.mutiny.Uni;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -242,6 +246,14 @@ public final class RowlockClient {
                 List<RecordHeader> headers) {
             return new IncomingRecord(
                     partition, topicId, offset, leaderEpoch, timestampMillis, timestampType, key, value, headers);
+        }
+
+        @Override
+        public <R extends ApiMessage> CompletionStage<R> send(
+                RowlockClient client, BrokerAddress address, ApiRange api, ApiMessage request, Class<R> type) {
+            return client.loop.call(() -> client.connections
+                    .get(address, ConnectionTag.SHARED)
+                    .send(api, request, type, client.config.requestTimeout()));
         }
 
         @Override

@@ -1,12 +1,15 @@
 package io.rowlock.connector.security;
 
 import io.rowlock.client.ClientSecurity;
+import io.rowlock.client.SecurityProperties;
 import io.rowlock.client.TlsConfig;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The security protocol of a channel, and the attributes that belong to it. */
 public final class SecurityAttributes {
@@ -14,13 +17,20 @@ public final class SecurityAttributes {
     public static final String PROTOCOL = "security.protocol";
     static final String TLS_CONFIGURATION = "tls-configuration-name";
 
+    /** The attributes that {@link #TLS_CONFIGURATION} replaces. */
+    private static final List<String> TLS_MATERIAL = List.of(
+            "ssl.truststore.location",
+            "ssl.truststore.certificates",
+            "ssl.keystore.location",
+            "ssl.keystore.certificate.chain",
+            "ssl.keystore.key");
+
     private SecurityAttributes() {}
 
     /** The supported attributes. */
     public static Set<String> names() {
-        Set<String> names = new HashSet<>(Set.of(PROTOCOL, TLS_CONFIGURATION));
-        names.addAll(TlsAttributes.NAMES);
-        names.addAll(SaslAttributes.NAMES);
+        Set<String> names = new HashSet<>(SecurityProperties.names());
+        names.add(TLS_CONFIGURATION);
         return names;
     }
 
@@ -52,21 +62,23 @@ public final class SecurityAttributes {
      */
     public static ClientSecurity map(
             String channel, Map<String, String> attributes, Function<String, TlsConfig> registry) {
-        Options options = new Options(attributes);
-        String protocol = options.text(PROTOCOL).orElse("PLAINTEXT");
         try {
-            return switch (protocol.toUpperCase(Locale.ROOT)) {
-                case "PLAINTEXT" -> ClientSecurity.plaintext();
-                case "SSL" -> ClientSecurity.ssl(TlsAttributes.map(options, registry));
-                case "SASL_PLAINTEXT" -> ClientSecurity.saslPlaintext(SaslAttributes.map(options));
-                case "SASL_SSL" ->
-                    ClientSecurity.saslSsl(TlsAttributes.map(options, registry), SaslAttributes.map(options));
-                default ->
-                    throw new IllegalArgumentException(
-                            PROTOCOL + " must be PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL, not " + protocol);
-            };
+            return SecurityProperties.parse(attributes, namedTls(attributes, registry));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Channel " + channel + ": " + e.getMessage(), e);
         }
+    }
+
+    private static @Nullable TlsConfig namedTls(Map<String, String> attributes, Function<String, TlsConfig> registry) {
+        String named = attributes.getOrDefault(TLS_CONFIGURATION, "").strip();
+        if (named.isEmpty() || !appliesTo(TLS_CONFIGURATION, attributes.getOrDefault(PROTOCOL, ""))) {
+            return null;
+        }
+        for (String name : TLS_MATERIAL) {
+            if (!attributes.getOrDefault(name, "").isBlank()) {
+                throw new IllegalArgumentException("set either " + TLS_CONFIGURATION + " or " + name + ", not both");
+            }
+        }
+        return registry.apply(named);
     }
 }

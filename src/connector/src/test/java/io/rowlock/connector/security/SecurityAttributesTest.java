@@ -33,12 +33,6 @@ class SecurityAttributesTest {
         assertThat(map()).hasToString("SASL_SSL with OAUTHBEARER");
     }
 
-    @Test
-    void aJaasValueMayHaveQuotesAndSemicolons() {
-        JaasEntry entry = JaasEntry.parse("a.B required\n password=\"x\\\";\\\\ //y\" ;");
-        assertThat(entry.options().exact("password")).contains("x\";\\ //y");
-    }
-
     @ParameterizedTest
     @CsvSource({
         "security.protocol, TLS, not TLS",

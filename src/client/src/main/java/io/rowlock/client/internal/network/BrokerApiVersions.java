@@ -25,7 +25,7 @@ final class BrokerApiVersions {
     }
 
     /** @throws ClientException if the client and the broker have no version in common */
-    short latestUsableVersion(ClientApi api) {
+    short latestUsableVersion(ApiRange api) {
         ApiVersion served = ranges.get(api.key().id());
         if (served == null) {
             throw ApiAccess.get()

@@ -101,7 +101,7 @@ public final class BrokerConnection {
      * @param limit the response timeout; the connection is closed when it expires
      */
     public <R extends ApiMessage> CompletionStage<R> send(
-            ClientApi api, ApiMessage request, Class<R> type, Duration limit) {
+            ApiRange api, ApiMessage request, Class<R> type, Duration limit) {
         return ensureOpen().thenCompose(broker -> {
             short version = broker.versions().latestUsableVersion(api);
             SaslSession session = broker.session();

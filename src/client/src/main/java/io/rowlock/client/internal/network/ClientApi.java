@@ -3,7 +3,7 @@ package io.rowlock.client.internal.network;
 import io.rowlock.protocol.ApiKey;
 
 /** The APIs that the client uses, and the versions that it supports. */
-public enum ClientApi {
+public enum ClientApi implements ApiRange {
     /** Without the versions that select the transaction protocol V2 (KIP-890), like the other constants with this suffix. */
     PRODUCE_TXN_V1(ApiKey.PRODUCE, 3, 11),
     /** Records are addressed by topic name. Version 13 and later have only topic ids. */
@@ -40,14 +40,17 @@ public enum ClientApi {
         this.maxVersion = (short) highest;
     }
 
+    @Override
     public ApiKey key() {
         return key;
     }
 
+    @Override
     public short minVersion() {
         return minVersion;
     }
 
+    @Override
     public short maxVersion() {
         return maxVersion;
     }

@@ -71,7 +71,7 @@ public final class ConsumerProtocol {
     }
 
     /** @param assignment empty if the leader did not know the member */
-    static Set<TopicPartition> partitions(byte[] assignment) {
+    public static Set<TopicPartition> partitions(byte[] assignment) {
         if (assignment.length == 0) {
             return Set.of();
         }

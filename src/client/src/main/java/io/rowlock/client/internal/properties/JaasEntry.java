@@ -1,4 +1,4 @@
-package io.rowlock.connector.security;
+package io.rowlock.client.internal.properties;
 
 import java.io.IOException;
 import java.io.StreamTokenizer;
@@ -10,7 +10,7 @@ import java.util.Map;
 /** The value of {@code sasl.jaas.config}: one login module with its options. Errors quote none of the text, which has secrets. */
 record JaasEntry(String module, Options options) {
 
-    static final String ATTRIBUTE = "sasl.jaas.config";
+    static final String PROPERTY = "sasl.jaas.config";
 
     static JaasEntry parse(String text) {
         StreamTokenizer tokens = new StreamTokenizer(new StringReader(text));
@@ -47,7 +47,7 @@ record JaasEntry(String module, Options options) {
     private static void expect(boolean isValid) {
         if (!isValid) {
             throw new IllegalArgumentException(
-                    ATTRIBUTE + " must have the form: <login module> required <name>=\"<value>\" ...;");
+                    PROPERTY + " must have the form: <login module> required <name>=\"<value>\" ...;");
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.rowlock.connector.security;
+package io.rowlock.client.internal.properties;
 
 import java.util.Arrays;
 import java.util.List;
@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The attributes of a channel, or the options of a JAAS entry. An empty value counts as unset. */
-final class Options {
+/** A client's properties, or the options of a JAAS entry. An empty value counts as unset. */
+public final class Options {
 
     private final Map<String, String> values;
 
-    Options(Map<String, String> values) {
+    public Options(Map<String, String> values) {
         this.values = values;
     }
 
@@ -24,7 +24,7 @@ final class Options {
         return Optional.ofNullable(values.get(name)).filter(value -> !value.isEmpty());
     }
 
-    Optional<String> text(String name) {
+    public Optional<String> text(String name) {
         return exact(name).map(String::strip).filter(value -> !value.isEmpty());
     }
 

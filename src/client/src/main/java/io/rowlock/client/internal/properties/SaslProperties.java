@@ -1,4 +1,4 @@
-package io.rowlock.connector.security;
+package io.rowlock.client.internal.properties;
 
 import io.rowlock.client.SaslConfig;
 import java.net.URI;
@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** Maps {@code sasl.*}. */
-final class SaslAttributes {
+public final class SaslProperties {
 
     private static final String MECHANISM = "sasl.mechanism";
     private static final String HANDLER = "sasl.login.callback.handler.class";
@@ -19,29 +19,29 @@ final class SaslAttributes {
     private static final String CLIENT_SECRET = "sasl.oauthbearer.client.credentials.client.secret";
     private static final String SCOPE = "sasl.oauthbearer.scope";
 
-    static final Set<String> NAMES =
-            Set.of(MECHANISM, JaasEntry.ATTRIBUTE, HANDLER, TOKEN_URL, CLIENT_ID, CLIENT_SECRET, SCOPE);
+    public static final Set<String> NAMES =
+            Set.of(MECHANISM, JaasEntry.PROPERTY, HANDLER, TOKEN_URL, CLIENT_ID, CLIENT_SECRET, SCOPE);
 
     private static final String EXTENSION = "extension_";
     /** Kafka's handler for the client credentials flow, which is built into the client. */
     private static final String KAFKA_HANDLER =
             "org\\.apache\\.kafka\\.common\\.security\\.oauthbearer\\.(secured\\.)?OAuthBearerLoginCallbackHandler";
 
-    private SaslAttributes() {}
+    private SaslProperties() {}
 
-    static SaslConfig map(Options attributes) {
-        if (attributes
+    public static SaslConfig map(Options properties) {
+        if (properties
                 .text(HANDLER)
                 .filter(name -> !name.matches(KAFKA_HANDLER))
                 .isPresent()) {
             throw new IllegalArgumentException(HANDLER + " supports only Kafka's OAuthBearerLoginCallbackHandler");
         }
-        String mechanism = attributes.required(MECHANISM, "SASL").strip();
+        String mechanism = properties.required(MECHANISM, "SASL").strip();
         return switch (mechanism) {
-            case "PLAIN" -> withPassword(attributes, mechanism, SaslConfig::plain);
-            case "SCRAM-SHA-256" -> withPassword(attributes, mechanism, SaslConfig::scramSha256);
-            case "SCRAM-SHA-512" -> withPassword(attributes, mechanism, SaslConfig::scramSha512);
-            case "OAUTHBEARER" -> withClientCredentials(attributes);
+            case "PLAIN" -> withPassword(properties, mechanism, SaslConfig::plain);
+            case "SCRAM-SHA-256" -> withPassword(properties, mechanism, SaslConfig::scramSha256);
+            case "SCRAM-SHA-512" -> withPassword(properties, mechanism, SaslConfig::scramSha512);
+            case "OAUTHBEARER" -> withClientCredentials(properties);
             default ->
                 throw new IllegalArgumentException(
                         MECHANISM + " must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, not " + mechanism);
@@ -50,22 +50,22 @@ final class SaslAttributes {
 
     /** Like Kafka's clients, accepts either login module with any password mechanism. */
     private static SaslConfig withPassword(
-            Options attributes, String mechanism, BiFunction<String, String, SaslConfig> factory) {
+            Options properties, String mechanism, BiFunction<String, String, SaslConfig> factory) {
         Options jaas = jaas(
-                attributes.required(JaasEntry.ATTRIBUTE, mechanism),
+                properties.required(JaasEntry.PROPERTY, mechanism),
                 Set.of("PlainLoginModule", "ScramLoginModule"),
                 Set.of("username", "password")::contains);
         return factory.apply(
-                jaas.required("username", JaasEntry.ATTRIBUTE), jaas.required("password", JaasEntry.ATTRIBUTE));
+                jaas.required("username", JaasEntry.PROPERTY), jaas.required("password", JaasEntry.PROPERTY));
     }
 
-    private static SaslConfig withClientCredentials(Options attributes) {
+    private static SaslConfig withClientCredentials(Options properties) {
         Predicate<String> isSupported =
                 name -> Set.of("clientId", "clientSecret", "scope").contains(name)
                         || name.startsWith(EXTENSION)
-                        || TlsAttributes.TRUST_NAMES.contains(name);
-        Options jaas = attributes
-                .text(JaasEntry.ATTRIBUTE)
+                        || TlsProperties.TRUST_NAMES.contains(name);
+        Options jaas = properties
+                .text(JaasEntry.PROPERTY)
                 .map(text -> jaas(text, Set.of("OAuthBearerLoginModule"), isSupported))
                 .orElse(new Options(Map.of()));
         Map<String, String> extensions = new HashMap<>();
@@ -74,26 +74,26 @@ final class SaslAttributes {
                 .forEach(name -> extensions.put(
                         name.substring(EXTENSION.length()), jaas.exact(name).orElse("")));
         return SaslConfig.clientCredentials(
-                        uri(attributes.required(TOKEN_URL, "OAUTHBEARER").strip()),
-                        attributes.exact(CLIENT_ID).orElseGet(() -> jaas.required("clientId", JaasEntry.ATTRIBUTE)),
-                        attributes
+                        uri(properties.required(TOKEN_URL, "OAUTHBEARER").strip()),
+                        properties.exact(CLIENT_ID).orElseGet(() -> jaas.required("clientId", JaasEntry.PROPERTY)),
+                        properties
                                 .exact(CLIENT_SECRET)
-                                .orElseGet(() -> jaas.required("clientSecret", JaasEntry.ATTRIBUTE)),
-                        attributes.text(SCOPE).or(() -> jaas.text("scope")).orElse(null),
-                        TlsAttributes.withTrust(jaas))
+                                .orElseGet(() -> jaas.required("clientSecret", JaasEntry.PROPERTY)),
+                        properties.text(SCOPE).or(() -> jaas.text("scope")).orElse(null),
+                        TlsProperties.withTrust(jaas))
                 .withExtensions(extensions);
     }
 
     private static Options jaas(String text, Set<String> modules, Predicate<String> isSupported) {
         JaasEntry entry = JaasEntry.parse(text);
         if (!modules.contains(entry.module().substring(entry.module().lastIndexOf('.') + 1))) {
-            throw new IllegalArgumentException("with this " + MECHANISM + ", the login module of " + JaasEntry.ATTRIBUTE
+            throw new IllegalArgumentException("with this " + MECHANISM + ", the login module of " + JaasEntry.PROPERTY
                     + " must be one of " + modules + ", not " + entry.module());
         }
         for (String name : entry.options().names()) {
             if (!isSupported.test(name)) {
                 throw new IllegalArgumentException(
-                        "the option " + name + " of " + JaasEntry.ATTRIBUTE + " is not supported");
+                        "the option " + name + " of " + JaasEntry.PROPERTY + " is not supported");
             }
         }
         return entry.options();

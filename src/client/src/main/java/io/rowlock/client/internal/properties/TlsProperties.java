@@ -1,4 +1,4 @@
-package io.rowlock.connector.security;
+package io.rowlock.client.internal.properties;
 
 import io.rowlock.client.TlsConfig;
 import java.io.IOException;
@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
-/** Maps {@code ssl.*} and {@code tls-configuration-name}. */
-final class TlsAttributes {
+/** Maps {@code ssl.*}. */
+public final class TlsProperties {
 
     private static final String TRUST_TYPE = "ssl.truststore.type";
     private static final String TRUST_FILE = "ssl.truststore.location";
@@ -27,7 +27,7 @@ final class TlsAttributes {
     private static final String VERSIONS = "ssl.enabled.protocols";
     private static final String CIPHERS = "ssl.cipher.suites";
 
-    static final Set<String> NAMES = Set.of(
+    public static final Set<String> NAMES = Set.of(
             TRUST_TYPE,
             TRUST_FILE,
             TRUST_PASSWORD,
@@ -43,18 +43,14 @@ final class TlsAttributes {
             VERSIONS,
             CIPHERS);
 
-    /** The attributes that {@link #withTrust} reads. */
+    /** The properties that {@link #withTrust} reads. */
     static final Set<String> TRUST_NAMES = Set.of(TRUST_TYPE, TRUST_FILE, TRUST_PASSWORD, TRUST_PEM);
 
-    private TlsAttributes() {}
+    private TlsProperties() {}
 
-    static TlsConfig map(Options options, Function<String, TlsConfig> registry) {
-        String named = options.text(SecurityAttributes.TLS_CONFIGURATION).orElse(null);
-        if (named != null) {
-            List.of(TRUST_FILE, TRUST_PEM, STORE_FILE, CHAIN_PEM, KEY_PEM)
-                    .forEach(name -> rejectBoth(options, SecurityAttributes.TLS_CONFIGURATION, name));
-        }
-        TlsConfig tls = named == null ? withKey(withTrust(options), options) : registry.apply(named);
+    /** @param material null to read the trust and key material from the options */
+    public static TlsConfig map(Options options, @Nullable TlsConfig material) {
+        TlsConfig tls = material == null ? withKey(withTrust(options), options) : material;
         List<String> versions = versions(options);
         tls = versions.isEmpty() ? tls : tls.withProtocols(versions);
         tls = options.list(CIPHERS).isEmpty() ? tls : tls.withCipherSuites(options.list(CIPHERS));
