@@ -23,6 +23,11 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-sql</artifactId>
     </dependency>
+    <!-- For the command line. -->
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-client</artifactId>
+    </dependency>
     <!-- For OAUTHBEARER; optional in the broker. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>
@@ -177,6 +182,11 @@
         <dependency>
           <groupId>io.rowlock</groupId>
           <artifactId>rowlock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-clients</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -36,6 +36,11 @@ class ArchitectureTest {
      */
     private static final String[] ADAPTERS = {"io.rowlock.ports..", "io.rowlock.node.postgres.."};
 
+    /** The command line and the client's security settings, which no simulation runs. */
+    private static final String[] NOT_SIMULATED = {
+        "io.rowlock.node.cli..", "io.rowlock.client.internal.properties", "io.rowlock.client.internal.security"
+    };
+
     @ArchTest
     static final ArchRule onlyTheNodeUsesQuarkus = noClasses()
             .that()
@@ -80,6 +85,8 @@ class ArchitectureTest {
     static final ArchRule clocksRandomnessAndFilesComeThroughPorts = noClasses()
             .that()
             .resideOutsideOfPackages(ADAPTERS)
+            .and()
+            .resideOutsideOfPackages(NOT_SIMULATED)
             .should()
             .accessTargetWhere(touchesTheMachine())
             .because("a simulation is deterministic only if all waiting and randomness go through ports");

@@ -118,7 +118,7 @@ class ReassignmentTest {
         return found;
     }
 
-    /** Follows docs/manage/reassign.md, with PostgreSQL's plan and Kafka's own tool. */
+    /** Runs PostgreSQL's plan with Kafka's own tool. */
     @Test
     void aNodeIsDrainedAndStopped() throws IOException {
         String topic = Clients.topic(cluster, "drained", FROM, Map.of("min.insync.replicas", "2"));

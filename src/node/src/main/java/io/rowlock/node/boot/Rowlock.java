@@ -3,10 +3,13 @@ package io.rowlock.node.boot;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
+import io.rowlock.node.cli.ClientCommands;
 import io.rowlock.node.cli.RowlockCommand;
 import io.rowlock.node.cli.SettingArguments;
+import io.rowlock.node.cli.terminal.Terminal;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.logging.Level;
@@ -32,7 +35,9 @@ public final class Rowlock {
         if (!SettingArguments.areSettings(List.of(args))) {
             PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
             PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
-            System.exit(RowlockCommand.execute(out, err, Rowlock::report, List.of(new RebuildCommand()), args));
+            List<Object> commands = new ArrayList<>(ClientCommands.all(Terminal.ofProcess(err)));
+            commands.add(new RebuildCommand());
+            System.exit(RowlockCommand.execute(out, err, Rowlock::report, commands, args));
         }
         try {
             launch = Launch.begin(SettingArguments.apply(List.of(args)));

@@ -52,7 +52,12 @@ import picocli.CommandLine.Unmatched;
             "6:A listener address cannot be used",
             "143:Stopped by SIGTERM"
         },
-        subcommands = {CheckSubcommand.class, SqlScriptSubcommand.class, InstallSqlSubcommand.class})
+        subcommands = {
+            CheckSubcommand.class,
+            SqlScriptSubcommand.class,
+            InstallSqlSubcommand.class,
+            CompletionSubcommand.class
+        })
 public final class RowlockCommand implements Callable<Integer> {
 
     private static final String HELP = "help";
@@ -93,6 +98,7 @@ public final class RowlockCommand implements Callable<Integer> {
         line.setOut(out)
                 .setErr(err)
                 .setExpandAtFiles(false)
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOverwrittenOptionsAllowed(true)
                 .setAllowOptionsAsOptionParameters(true)
                 .setParameterExceptionHandler(RowlockCommand::reject)
@@ -104,6 +110,7 @@ public final class RowlockCommand implements Callable<Integer> {
             command.setUnmatchedArgumentsAllowed(
                     !command.getCommandSpec().unmatchedArgsBindings().isEmpty());
         }
+        arrangeHelp(line);
         return line.execute(arguments);
     }
 
@@ -120,10 +127,32 @@ public final class RowlockCommand implements Callable<Integer> {
     private static int reject(ParameterException failure, String[] arguments) {
         CommandLine command = failure.getCommandLine();
         command.getErr().println(failure.getMessage());
-        if (command.getParent() != null) {
+        if (command.getParent() == null) {
+            return CommandLine.ExitCode.USAGE;
+        }
+        if (!talksToACluster(command) || !command.getSubcommands().isEmpty()) {
             command.usage(command.getErr());
+        } else {
+            command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help.");
         }
         return CommandLine.ExitCode.USAGE;
+    }
+
+    private static boolean talksToACluster(CommandLine command) {
+        return command.getCommandSpec().findOption("--bootstrap-server") != null;
+    }
+
+    /** Shortens the help, which would list every connection option in the synopsis, and between the command's own options. */
+    private static void arrangeHelp(CommandLine command) {
+        if (talksToACluster(command)) {
+            command.getCommandSpec()
+                    .usageMessage()
+                    .abbreviateSynopsis(true)
+                    .sortOptions(false)
+                    .longOptionsMaxWidth(30)
+                    .width(120);
+        }
+        command.getSubcommands().values().forEach(RowlockCommand::arrangeHelp);
     }
 
     @Override

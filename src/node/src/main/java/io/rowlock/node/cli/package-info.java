@@ -1,4 +1,4 @@
-/** The command line: settings as arguments, {@code --help}, {@code --version} and the offline commands. */
+/** The command line: settings as arguments, {@code --help}, {@code --version} and the list of commands. */
 @NullMarked
 package io.rowlock.node.cli;
 

@@ -98,7 +98,9 @@ final class SettingNames {
             warnings.accept(
                     subject + " is ignored: name the source with letters and digits only, or set its url in a file");
         }
-        boolean rowlocks = variable.startsWith("ROWLOCK_") && KnownKeys.ofVariable(variable) == null;
+        boolean rowlocks = variable.startsWith("ROWLOCK_")
+                && !variable.startsWith("ROWLOCK_CLI_")
+                && KnownKeys.ofVariable(variable) == null;
         if ((!rowlocks && !name.startsWith("KAFKA_")) || isReferenced(name)) {
             return;
         }

@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
  * A properties file, read as an editor shows it. {@link Properties} parses each entry. This class adds the detection of the
  * encoding, ignores invisible characters around keys, and rejects backslashes that would silently change a value.
  */
-final class SettingsFile {
+public final class SettingsFile {
 
     static final int BYTES_MAX = 1 << 20;
 
@@ -45,7 +45,7 @@ final class SettingsFile {
     }
 
     /** @throws InvalidConfigException if the file is unreadable, or its meaning is unclear */
-    static SettingsFile read(Disk disk, Path path) {
+    public static SettingsFile read(Disk disk, Path path) {
         try (DiskFile opened = disk.openForRead(path)) {
             if (opened.size() > BYTES_MAX) {
                 throw new InvalidConfigException(path
@@ -62,11 +62,11 @@ final class SettingsFile {
         }
     }
 
-    Map<String, String> values() {
+    public Map<String, String> values() {
         return values;
     }
 
-    List<String> warnings() {
+    public List<String> warnings() {
         return warnings;
     }
 

@@ -1,0 +1,57 @@
+package io.rowlock.node.cli.session;
+
+import io.rowlock.client.AuthenticationException;
+import io.rowlock.client.ClientException;
+import io.rowlock.client.RefusedException;
+import io.rowlock.client.TimedOutException;
+import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.node.cli.terminal.CommandException;
+import io.rowlock.node.cli.terminal.CommandException.Reason;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.UnsupportedVersionException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Turns Kafka's error codes and the client's exceptions into the failures of a command. */
+public final class Errors {
+
+    private Errors() {}
+
+    /**
+     * Throws unless the code is 0.
+     *
+     * @param action completes "Cannot", as in "create the topic orders"
+     */
+    public static void check(short code, @Nullable String message, String action) {
+        ErrorCode error = ErrorCode.forCode(code);
+        if (error != ErrorCode.NONE) {
+            String detail = message == null || message.isEmpty() ? error.defaultMessage() : message;
+            throw new CommandException(reason(error), "Cannot " + action + ": " + detail + " (" + error + ")", null);
+        }
+    }
+
+    private static Reason reason(ErrorCode error) {
+        if (error.name().endsWith("_AUTHORIZATION_FAILED")) {
+            return Reason.DENIED;
+        }
+        return error.isRetriable() && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
+                ? Reason.UNAVAILABLE
+                : Reason.FAILED;
+    }
+
+    /** @param action as for {@link #check} */
+    public static CommandException of(Throwable thrown, String action) {
+        Throwable failure = ClientLoop.unwrap(thrown);
+        Reason reason = Reason.UNAVAILABLE;
+        if (failure instanceof AuthenticationException) {
+            reason = Reason.DENIED;
+        } else if (failure instanceof RefusedException refused) {
+            reason = reason(refused.errorCode());
+        } else if ((failure instanceof ClientException && !(failure instanceof TimedOutException))
+                || failure instanceof UnsupportedVersionException) {
+            reason = Reason.FAILED;
+        }
+        String detail = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        return new CommandException(reason, "Cannot " + action + ": " + detail, failure);
+    }
+}

@@ -1,0 +1,7 @@
+package io.rowlock.node.cli.session;
+
+import io.rowlock.client.internal.network.BrokerAddress;
+import org.jspecify.annotations.Nullable;
+
+/** A registered node, with its address on the session's listener. */
+public record Node(int id, BrokerAddress address, @Nullable String rack, boolean up) {}

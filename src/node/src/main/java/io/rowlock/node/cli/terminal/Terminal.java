@@ -1,0 +1,127 @@
+package io.rowlock.node.cli.terminal;
+
+import java.io.BufferedOutputStream;
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The standard streams and the environment of a command. Results go to standard output, and everything else to standard error. */
+public final class Terminal {
+
+    private final LineReader in;
+    private final OutputStream out;
+    private final PrintWriter err;
+    private final Map<String, String> environment;
+    private final Supplier<@Nullable Keyboard> keyboard;
+
+    /** The user at an interactive terminal. */
+    public interface Keyboard {
+        /** Returns null at the end of the input. */
+        @Nullable
+        String ask(String prompt, boolean secret);
+    }
+
+    /** @param keyboard supplies null if input or output is redirected */
+    public Terminal(
+            InputStream in,
+            OutputStream out,
+            PrintWriter err,
+            Map<String, String> environment,
+            Supplier<@Nullable Keyboard> keyboard) {
+        this.in = new LineReader(in);
+        this.out = new BufferedOutputStream(out, 1 << 16);
+        this.err = err;
+        this.environment = environment;
+        this.keyboard = keyboard;
+    }
+
+    /** Returns the terminal of this process. It bypasses {@link System#out}, which hides a closed pipe. */
+    public static Terminal ofProcess(PrintWriter err) {
+        return new Terminal(
+                System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv(), Terminal::console);
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // Only Java 22 to 24 return a console for redirected streams.
+    private static @Nullable Keyboard console() {
+        Console console = System.console();
+        if (console == null) {
+            return null;
+        }
+        return (prompt, secret) -> {
+            if (!secret) {
+                return console.readLine("%s", prompt);
+            }
+            char[] password = console.readPassword("%s", prompt);
+            return password == null ? null : new String(password);
+        };
+    }
+
+    public LineReader in() {
+        return in;
+    }
+
+    public boolean isInteractive() {
+        return keyboard.get() != null;
+    }
+
+    /** Returns null for a variable that is unset or empty. */
+    public @Nullable String variable(String name) {
+        String value = environment.get(name);
+        return value == null || value.isEmpty() ? null : value;
+    }
+
+    public void write(byte[] bytes) {
+        try {
+            out.write(bytes);
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    public void flush() {
+        try {
+            out.flush();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    private static CommandException unwritable(IOException e) {
+        boolean closed = String.valueOf(e.getMessage()).contains("Broken pipe");
+        return new CommandException(
+                closed ? CommandException.Reason.OUTPUT_CLOSED : CommandException.Reason.FAILED,
+                "Cannot write the output: " + e.getMessage(),
+                e);
+    }
+
+    /** Prints a line to standard error. */
+    public void note(String line) {
+        err.println(Escapes.visible(line));
+        err.flush();
+    }
+
+    /** Returns only if the user agrees. */
+    void confirm(String question) {
+        Keyboard user = keyboard.get();
+        if (user == null) {
+            throw CommandException.usage(question + " There is no terminal to ask on: confirm with --yes.");
+        }
+        String answer = user.ask(Escapes.visible(question) + " [y/N] ", false);
+        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+            throw CommandException.failed("Nothing was changed.");
+        }
+    }
+
+    /** Asks for a password without showing it. Returns null without a terminal. */
+    public @Nullable String askPassword(String prompt) {
+        Keyboard user = keyboard.get();
+        return user == null ? null : user.ask(Escapes.visible(prompt), true);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.cli.cluster;
+
+import org.jspecify.annotations.NullMarked;
