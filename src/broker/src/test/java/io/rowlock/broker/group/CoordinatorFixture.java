@@ -113,6 +113,7 @@ final class CoordinatorFixture {
     private List<SimOwner> owners = List.of();
     private int shards = 1;
     private @Nullable GroupCoordinator running;
+    private MetadataImage served = MetadataImage.EMPTY;
     private boolean loaded;
     private long brokerEpoch;
     private Map<Integer, Standing> known = Map.of();
@@ -203,7 +204,7 @@ final class CoordinatorFixture {
                 store,
                 List.<OwnerExecutor>copyOf(fresh),
                 new GroupCoordinator.Ports(
-                        new BreakableClock(), scheduler, random, () -> MetadataImage.EMPTY, Runnable::run),
+                        new BreakableClock(), scheduler, random, () -> served, Runnable::run),
                 limits);
         beforeStart.accept(started, List.copyOf(fresh));
         running = started;
@@ -571,6 +572,23 @@ final class CoordinatorFixture {
             }
             return clock.monotonicNanos();
         }
+    }
+
+    /** Gives the coordinator the store's current metadata. */
+    void refreshImage() {
+        served = image();
+        if (running != null) {
+            running.onTopicsChanged();
+        }
+    }
+
+    InMemoryMetadataStore metadata() {
+        return metadata;
+    }
+
+    /** The store that all nodes share, without faults. */
+    InMemoryGroupStore sharedStore() {
+        return kept;
     }
 
     MetadataImage image() {

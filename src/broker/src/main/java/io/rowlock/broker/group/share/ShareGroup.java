@@ -145,9 +145,10 @@ public final class ShareGroup extends EpochGroup {
         return ErrorCode.GROUP_ID_NOT_FOUND;
     }
 
+    /** As in Kafka, OffsetFetch finds no offsets, like for an unknown group. */
     @Override
     public ErrorCode checkFetch(MemberClaim claim) {
-        return ErrorCode.GROUP_ID_NOT_FOUND;
+        return ErrorCode.NONE;
     }
 
     @Override
