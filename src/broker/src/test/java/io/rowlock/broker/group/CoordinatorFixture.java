@@ -203,8 +203,7 @@ final class CoordinatorFixture {
                 SETTINGS,
                 store,
                 List.<OwnerExecutor>copyOf(fresh),
-                new GroupCoordinator.Ports(
-                        new BreakableClock(), scheduler, random, () -> served, Runnable::run),
+                new GroupCoordinator.Ports(new BreakableClock(), scheduler, random, () -> served, Runnable::run),
                 limits);
         beforeStart.accept(started, List.copyOf(fresh));
         running = started;

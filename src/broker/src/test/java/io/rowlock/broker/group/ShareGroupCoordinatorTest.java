@@ -115,7 +115,9 @@ class ShareGroupCoordinatorTest {
         node.metadata().updateEntries(entries -> {
             GroupOverrides.replace(
                     entries,
-                    Map.of("queue", Map.of("share.session.timeout.ms", "60000", "share.heartbeat.interval.ms", "9000")));
+                    Map.of(
+                            "queue",
+                            Map.of("share.session.timeout.ms", "60000", "share.heartbeat.interval.ms", "9000")));
             return true;
         });
         node.refreshImage();

@@ -38,7 +38,9 @@ class ShareGroupSimulationTest {
         final String id;
         int epoch;
         List<Integer> partitions = List.of();
-        @Nullable CompletableFuture<Result> inFlight;
+
+        @Nullable
+        CompletableFuture<Result> inFlight;
 
         Member(String id) {
             this.id = id;
@@ -76,13 +78,16 @@ class ShareGroupSimulationTest {
             members.forEach(member -> receive(member, false));
         }
         assertThat(members).noneMatch(member -> member.partitions.isEmpty());
-        assertThat(members.stream().flatMap(member -> member.partitions.stream()).distinct())
+        assertThat(members.stream()
+                        .flatMap(member -> member.partitions.stream())
+                        .distinct())
                 .hasSize(partitionCount);
         assertThat(coordinator().startOffsets()).hasSize(partitionCount);
     }
 
     private ShareGroupFixture coordinator() {
-        return new ShareGroupFixture(nodes.get(Math.max(1, nodes.get(0).holders().get(SLOT)) - 1), GROUP);
+        return new ShareGroupFixture(
+                nodes.get(Math.max(1, nodes.get(0).holders().get(SLOT)) - 1), GROUP);
     }
 
     private void act(Random random) {
@@ -176,7 +181,11 @@ class ShareGroupSimulationTest {
 
     private void checkStoredAssignmentsHaveState() {
         Set<Integer> withState = coordinator().startOffsets().keySet();
-        for (var group : nodes.get(0).sharedStore().loadGroups(Set.of(SLOT)).toCompletableFuture().join()) {
+        for (var group : nodes.get(0)
+                .sharedStore()
+                .loadGroups(Set.of(SLOT))
+                .toCompletableFuture()
+                .join()) {
             assertThat(((EpochGroupSnapshot) group).members())
                     .flatMap(member -> member.target())
                     .allMatch(partition -> withState.contains(partition.index()));

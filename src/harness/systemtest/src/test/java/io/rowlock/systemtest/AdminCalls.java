@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.ListStreamsGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -30,6 +31,8 @@ import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.ShareGroupDescription;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
@@ -372,8 +375,48 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         }
     }
 
+    /** Creates a share group that starts at offset 4 of the first partition. */
+    private String shareGroup() {
+        String name = group + "-share";
+        Clients.done(admin.alterShareGroupOffsets(name, Map.of(first(), 4L)).all());
+        return name;
+    }
+
+    private Map<TopicPartition, SharePartitionOffsetInfo> shareOffsets(String name) {
+        return Clients.get(admin.listShareGroupOffsets(Map.of(name, new ListShareGroupOffsetsSpec()))
+                .partitionsToOffsetInfo(name));
+    }
+
+    void alterShareGroupOffsets() {
+        assertThat(shareOffsets(shareGroup()).values())
+                .extracting(SharePartitionOffsetInfo::startOffset)
+                .containsExactly(4L);
+    }
+
+    void listShareGroupOffsets() {
+        assertThat(shareOffsets(shareGroup()).values())
+                .extracting(SharePartitionOffsetInfo::lag)
+                .containsExactly(Optional.of(6L));
+    }
+
+    void deleteShareGroupOffsets() {
+        String name = shareGroup();
+        Clients.done(admin.deleteShareGroupOffsets(name, Set.of(topic)).all());
+        assertThat(shareOffsets(name)).isEmpty();
+    }
+
+    void describeShareGroups() {
+        assertThat(Clients.get(admin.describeShareGroups(List.of(shareGroup())).all())
+                        .values())
+                .extracting(ShareGroupDescription::groupState)
+                .containsExactly(GroupState.EMPTY);
+    }
+
     void deleteShareGroups() {
-        unknown(admin.deleteShareGroups(List.of("no-such")).all());
+        String name = shareGroup();
+        Clients.done(admin.deleteShareGroups(List.of(name)).all());
+        assertThat(shareOffsets(name)).isEmpty();
+        unknown(admin.deleteShareGroups(List.of(name)).all());
     }
 
     void deleteStreamsGroups() {

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
@@ -20,22 +19,10 @@ final class AdminRefusals {
     }
 
     private static final Map<String, Call> NEWER_GROUPS = Map.of(
-            "alterShareGroupOffsets",
-            (admin, at) ->
-                    List.of(admin.alterShareGroupOffsets("any", Map.of(at, 0L)).partitionResult(at)),
-            "deleteShareGroupOffsets",
-            (admin, at) ->
-                    List.of(admin.deleteShareGroupOffsets("any", Set.of("any")).topicResult("any")),
-            "describeShareGroups",
-            (admin, at) ->
-                    admin.describeShareGroups(List.of("any")).describedGroups().values(),
             "describeStreamsGroups",
             (admin, at) -> admin.describeStreamsGroups(List.of("any"))
                     .describedGroups()
-                    .values(),
-            "listShareGroupOffsets",
-            (admin, at) -> List.of(admin.listShareGroupOffsets(Map.of("any", new ListShareGroupOffsetsSpec()))
-                    .partitionsToOffsetInfo("any")));
+                    .values());
 
     private static final Map<String, Call> SECURITY = Map.of(
             "createDelegationToken",

@@ -313,10 +313,14 @@ class ConfigChangeTest {
     void resourcesAreListed() {
         String topic = Clients.topic(server, "listed", 1, Map.of());
         try (Admin admin = Clients.admin(server)) {
+            ConfigResource configured = new ConfigResource(ConfigResource.Type.GROUP, topic);
+            Clients.done(admin.incrementalAlterConfigs(
+                            Map.of(configured, List.of(op(OpType.SET, "share.auto.offset.reset", "earliest"))))
+                    .all());
             assertThat(Clients.get(admin.listConfigResources().all()))
                     .contains(resource(topic), NODE, LOGGERS)
                     .noneMatch(each -> each.type() == ConfigResource.Type.CLIENT_METRICS)
-                    .noneMatch(each -> each.type() == ConfigResource.Type.GROUP);
+                    .contains(configured);
             assertThat(Clients.get(admin.listConfigResources(
                                     Set.of(ConfigResource.Type.BROKER), new ListConfigResourcesOptions())
                             .all()))

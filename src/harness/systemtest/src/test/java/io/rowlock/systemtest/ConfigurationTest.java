@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.NodeConfigs;
 import io.rowlock.broker.config.Setting;
+import io.rowlock.broker.config.group.GroupConfigs;
 import io.rowlock.node.config.NodeKey;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.docs.MarkdownTable;
@@ -36,6 +37,7 @@ class ConfigurationTest {
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("node-settings", nodeSettings());
         parts.put("broker-settings", brokerSettings());
+        parts.put("group-settings", groupSettings());
         parts.put("kafka-names", kafkaNames());
         parts.put("inactive-settings", inactiveSettings());
         GeneratedParts page = new GeneratedParts(ProjectLayout.root().resolve("docs/reference/configuration.md"));
@@ -64,6 +66,16 @@ class ConfigurationTest {
                         "`" + setting.name() + "`",
                         CompatibilityTest.code(Objects.requireNonNullElse(setting.defaultValue(), "")),
                         BrokerConfigs.isDynamic(setting.name()) ? "yes" : "no",
+                        setting.fullDocumentation()));
+        return table.toString();
+    }
+
+    private static String groupSettings() {
+        MarkdownTable table = new MarkdownTable("group setting", "default", "what it does");
+        GroupConfigs.all()
+                .forEach(setting -> table.row(
+                        "`" + setting.name() + "`",
+                        CompatibilityTest.code(Objects.requireNonNullElse(setting.defaultValue(), "")),
                         setting.fullDocumentation()));
         return table.toString();
     }

@@ -21,10 +21,13 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -267,6 +270,37 @@ class GroupToolsTest {
                         "--from-beginning",
                         "--max-messages",
                         count)
+                .expectSuccess()
+                .out();
+    }
+
+    @Test
+    @LongTier
+    void aShareGroupAtWorkIsDescribedWithItsMembersAndLag() {
+        String topic = Clients.topic(server, "queue", 1, Map.of());
+        TopicPartition partition = new TopicPartition(topic, 0);
+        Clients.fill(server, List.of(partition), 10);
+        Map<String, Object> config =
+                Map.of("bootstrap.servers", server.bootstrap(), "group.id", group, "client.id", "one");
+        try (Admin admin = Clients.admin(server);
+                ShareConsumer<byte[], byte[]> member =
+                        new KafkaShareConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            Clients.done(
+                    admin.alterShareGroupOffsets(group, Map.of(partition, 4L)).all());
+            assertThat(line(shareGroups("--describe", "--group", group), topic))
+                    .containsExactly(group, topic, "0", "4", "6");
+
+            member.subscribe(List.of(topic));
+            Wait.until("records", () -> !member.poll(Duration.ofMillis(100)).isEmpty());
+            assertThat(line(shareGroups("--describe", "--group", group, "--members"), "one"))
+                    .containsSubsequence(group, "/127.0.0.1", "one", "1", topic + ":0");
+            assertThat(line(shareGroups("--describe", "--group", group, "--state"), "Stable"))
+                    .containsSubsequence(group, server.bootstrap(), "(1)", "Stable", "1");
+        }
+    }
+
+    private String shareGroups(String... arguments) {
+        return run("org.apache.kafka.tools.consumer.group.ShareGroupCommand", arguments)
                 .expectSuccess()
                 .out();
     }

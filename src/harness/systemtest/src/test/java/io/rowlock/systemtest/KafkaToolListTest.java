@@ -28,8 +28,11 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -69,6 +72,7 @@ class KafkaToolListTest {
     private Map<String, String> prepare(Path directory) {
         String topic = Clients.topic(server, "tools", 2, Map.of());
         String group = Clients.uniqueName("tools-group");
+        String queue = Clients.uniqueName("tools-queue");
         String scratch = Clients.topic(server, "tools-scratch", 2, Map.of());
         Clients.fill(server, Clients.partitions(topic, 2), 10);
         Clients.fill(server, Clients.partitions(scratch, 2), 10);
@@ -76,6 +80,7 @@ class KafkaToolListTest {
             Clients.done(admin.alterConsumerGroupOffsets(
                             group, Map.of(new TopicPartition(topic, 1), new OffsetAndMetadata(4)))
                     .all());
+            prepareShareGroups(admin, topic, queue);
         }
         Map<String, String> all =
                 new TreeMap<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
@@ -89,6 +94,7 @@ class KafkaToolListTest {
         all.put("@latency", Clients.topic(server, "tools-latency", 1, Map.of()));
         all.put("@compatible", Clients.topic(server, "tools-compatible", 1, Map.of()));
         all.put("@group", group);
+        all.put("@queue", queue);
         all.put("@bootstrap", server.bootstrap());
         all.put("@server", "--bootstrap-server " + server.bootstrap());
         all.put(
@@ -97,6 +103,19 @@ class KafkaToolListTest {
                         .resolve(topic + "-0/00000000000000000000.log")
                         .toString());
         return all;
+    }
+
+    /** Rows run concurrently, so each row that changes a share group has its own. */
+    private static void prepareShareGroups(Admin admin, String topic, String queue) {
+        Map<TopicPartition, Long> start = Map.of(new TopicPartition(topic, 0), 0L, new TopicPartition(topic, 1), 0L);
+        for (String suffix : List.of("", "-reset", "-cleared", "-deleted", "-console", "-measured", "-verified")) {
+            Clients.done(admin.alterShareGroupOffsets(queue + suffix, start).all());
+        }
+        AlterConfigOp limit =
+                new AlterConfigOp(new ConfigEntry("share.delivery.count.limit", "3"), AlterConfigOp.OpType.SET);
+        Clients.done(admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.GROUP, queue), List.of(limit)))
+                .all());
     }
 
     private String connectWorker() {

@@ -215,7 +215,7 @@ public final class InMemoryGroupStore implements GroupStore {
         });
     }
 
-    private void put(GroupWrite write) {
+    void put(GroupWrite write) {
         Group before = groups.get(write.groupId());
         StoredGroup group = write instanceof EpochGroupWrite changes
                 ? changes.applyTo(before == null ? null : before.snapshot())

@@ -144,10 +144,13 @@ public final class InMemoryShareStateStore implements ShareStateStore {
         }
     }
 
-    /** Fills a new store. */
+    /** Fills a new store, and re-creates the share groups without members. */
     public void restore(Map<SharePartitionKey, ShareState> contents) {
         synchronized (groups) {
-            contents.forEach((key, state) -> putWithNewEpoch(key, -1, state));
+            contents.forEach((key, state) -> {
+                putWithNewEpoch(key, -1, state);
+                groups.put(EpochGroupWrite.of(EpochGroupSnapshot.empty(key.groupId(), GroupType.SHARE)));
+            });
         }
     }
 
