@@ -8,8 +8,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListGroupsOptions;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +61,45 @@ class PersistentDataTest {
     }
 
     /** A killed process leaves its files in the state of an arbitrary moment. */
+    @Test
+    void aShareGroupAndItsSettingsAreThereAfterARestart() throws Exception {
+        Path data = directory.resolve("data");
+        ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "workers");
+        ConfigEntry earliest = new ConfigEntry("share.auto.offset.reset", "earliest");
+        try (EmbeddedBroker broker = keeping(data).start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            admin.incrementalAlterConfigs(Map.of(group, List.of(new AlterConfigOp(earliest, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
+            produce(broker, "greetings", "one");
+            assertThat(accept(broker, "workers", "greetings")).containsExactly("one");
+            produce(broker, "greetings", "two");
+        }
+        try (EmbeddedBroker broker = keeping(data).start();
+                Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+            assertThat(admin.listGroups(ListGroupsOptions.forShareGroups())
+                            .all()
+                            .get())
+                    .extracting(GroupListing::groupId)
+                    .containsExactly("workers");
+            assertThat(admin.listConfigResources().all().get()).contains(group);
+            assertThat(accept(broker, "workers", "greetings")).containsExactly("two");
+        }
+    }
+
+    /** Returns the values of a share consumer's first records, and accepts them. */
+    private static List<String> accept(EmbeddedBroker broker, String group, String topic) {
+        Map<String, Object> config = Map.of("bootstrap.servers", broker.bootstrapServers(), "group.id", group);
+        try (ShareConsumer<String, String> consumer =
+                new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(List.of(topic));
+            List<String> values = new ArrayList<>();
+            consumer.poll(Duration.ofMinutes(1)).forEach(record -> values.add(record.value()));
+            assertThat(consumer.commitSync().values()).allMatch(Optional::isEmpty);
+            return values;
+        }
+    }
+
     @Test
     void recoversTheDataOfAKilledProcess() throws IOException {
         Path killed = directory.resolve("killed");
