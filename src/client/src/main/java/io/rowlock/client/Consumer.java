@@ -4,6 +4,7 @@ import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.consumer.AssignmentReconciler;
 import io.rowlock.client.internal.consumer.ConsumerLoop;
 import io.rowlock.client.internal.consumer.RecordQueue;
+import io.rowlock.client.internal.consumer.RecordSubscription;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -33,6 +34,7 @@ public final class Consumer {
             ConsumerConfig config,
             Subscription subscription,
             RebalanceListener listener,
+            GroupProtocol protocol,
             ClientConfig client,
             ClientMetadata cluster,
             ClientLoop loop) {
@@ -52,7 +54,7 @@ public final class Consumer {
                 return listener.lost(Consumer.this, partitions);
             }
         };
-        this.consumerLoop = new ConsumerLoop(config, subscription, adapter, client, cluster, loop);
+        this.consumerLoop = new ConsumerLoop(config, subscription, protocol, adapter, client, cluster, loop);
     }
 
     /**
@@ -82,14 +84,7 @@ public final class Consumer {
     }
 
     private <T> Multi<T> stream(Function<RecordQueue, @Nullable T> next) {
-        return Multi.createFrom().deferred(() -> {
-            if (!subscribed.compareAndSet(false, true)) {
-                return Multi.createFrom()
-                        .failure(new IllegalStateException(
-                                "a consumer allows only one subscription: create another consumer"));
-            }
-            return Multi.createFrom().publisher(subscriber -> consumerLoop.subscribe(subscriber, next));
-        });
+        return RecordSubscription.once(subscribed, subscriber -> consumerLoop.subscribe(subscriber, next));
     }
 
     /**

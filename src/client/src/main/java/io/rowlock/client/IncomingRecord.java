@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A record that a {@link Consumer} has read. The application owns its byte arrays. */
+/** A record that a consumer has read. The application owns its byte arrays. */
 public final class IncomingRecord {
 
     private final TopicPartition partition;
@@ -17,6 +17,7 @@ public final class IncomingRecord {
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
     private final List<RecordHeader> headers;
+    private final int deliveryCount;
 
     IncomingRecord(
             TopicPartition partition,
@@ -27,7 +28,8 @@ public final class IncomingRecord {
             TimestampType timestampType,
             byte @Nullable [] key,
             byte @Nullable [] value,
-            List<RecordHeader> headers) {
+            List<RecordHeader> headers,
+            int deliveryCount) {
         this.partition = partition;
         this.topicId = topicId;
         this.offset = offset;
@@ -37,6 +39,7 @@ public final class IncomingRecord {
         this.key = key;
         this.value = value;
         this.headers = headers;
+        this.deliveryCount = deliveryCount;
     }
 
     public String topic() {
@@ -88,6 +91,11 @@ public final class IncomingRecord {
         return headers;
     }
 
+    /** Returns how often a share group has acquired the record, including this time. Always 1 outside a share group. */
+    public int deliveryCount() {
+        return deliveryCount;
+    }
+
     /** Returns a copy with another value and other headers, for example after unwrapping an envelope. */
     public IncomingRecord with(byte @Nullable [] otherValue, List<RecordHeader> otherHeaders) {
         return new IncomingRecord(
@@ -99,7 +107,8 @@ public final class IncomingRecord {
                 timestampType,
                 key,
                 otherValue,
-                List.copyOf(otherHeaders));
+                List.copyOf(otherHeaders),
+                deliveryCount);
     }
 
     @Override

@@ -10,7 +10,10 @@ import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.ConnectionPool;
 import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.client.internal.producer.Sender;
+import io.rowlock.client.internal.share.ShareConsumerLoop;
 import io.rowlock.client.internal.transaction.TransactionManager;
+import io.rowlock.client.share.ShareConsumer;
+import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.Buffers;
 import io.rowlock.net.ConnectionLimits;
@@ -30,6 +33,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -144,9 +148,27 @@ public final class RowlockClient {
         return consumer(consumerConfig, subscription, RebalanceListener.NONE);
     }
 
-    /** Creates a consumer. It sends no requests until its records are subscribed to. */
+    /** Creates a consumer that uses the classic group protocol. */
     public Consumer consumer(ConsumerConfig consumerConfig, Subscription subscription, RebalanceListener listener) {
-        return new Consumer(consumerConfig, subscription, listener, config, cluster, loop);
+        return consumer(consumerConfig, subscription, listener, GroupProtocol.classic());
+    }
+
+    /** Creates a consumer. It sends no requests until its records are subscribed to. */
+    public Consumer consumer(
+            ConsumerConfig consumerConfig,
+            Subscription subscription,
+            RebalanceListener listener,
+            GroupProtocol protocol) {
+        return new Consumer(consumerConfig, subscription, listener, protocol, config, cluster, loop);
+    }
+
+    /**
+     * Creates a consumer that reads topics as a queue. It joins its share group when its records are subscribed to. Missing topics are
+     * created if the broker allows auto-creation.
+     */
+    public ShareConsumer shareConsumer(ShareConsumerConfig shareConfig, Collection<String> topics) {
+        return new ShareConsumerLoop(
+                shareConfig, (Subscription.Topics) Subscription.topics(topics), config, cluster, loop);
     }
 
     /** Creates an admin client. It needs no closing. */
@@ -243,9 +265,19 @@ public final class RowlockClient {
                 TimestampType timestampType,
                 byte @Nullable [] key,
                 byte @Nullable [] value,
-                List<RecordHeader> headers) {
+                List<RecordHeader> headers,
+                int deliveryCount) {
             return new IncomingRecord(
-                    partition, topicId, offset, leaderEpoch, timestampMillis, timestampType, key, value, headers);
+                    partition,
+                    topicId,
+                    offset,
+                    leaderEpoch,
+                    timestampMillis,
+                    timestampType,
+                    key,
+                    value,
+                    headers,
+                    deliveryCount);
         }
 
         @Override

@@ -96,6 +96,7 @@ class ConsumerFetchTest {
                 ConsumerConfig.defaults().withFetch(fetch).withAutoOffsetReset(OffsetReset.EARLIEST),
                 Subscription.partitions(starts),
                 RebalanceListener.NONE,
+                GroupProtocol.classic(),
                 client,
                 cluster,
                 loop);

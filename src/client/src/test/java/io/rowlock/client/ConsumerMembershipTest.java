@@ -2,16 +2,11 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.FakeBroker;
 import io.rowlock.client.internal.consumer.classic.ConsumerProtocol;
-import io.rowlock.client.internal.metadata.ClientMetadata;
-import io.rowlock.client.internal.network.ConnectionPool;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.message.FindCoordinatorResponse;
-import io.rowlock.protocol.message.FindCoordinatorResponse.Coordinator;
 import io.rowlock.protocol.message.HeartbeatRequest;
 import io.rowlock.protocol.message.HeartbeatResponse;
 import io.rowlock.protocol.message.JoinGroupRequest;
@@ -27,9 +22,6 @@ import io.rowlock.protocol.message.OffsetFetchResponse;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.SyncGroupResponse;
-import io.rowlock.testkit.SimClock;
-import io.rowlock.testkit.SimRandom;
-import io.rowlock.testkit.SimScheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,30 +38,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which requests a group member sends to its coordinator, and when. */
-class ConsumerMembershipTest {
+class ConsumerMembershipTest extends SimulatedGroup {
 
     private static final GroupConfig GROUP = GroupConfig.of("group");
 
-    private final SimClock clock = new SimClock();
-    private final SimScheduler scheduler = new SimScheduler(clock);
-    private final Executor executor = task -> scheduler.schedule(Duration.ZERO, task);
-    private final ClientLoop loop = new ClientLoop(executor, executor, scheduler, clock, new SimRandom(1));
-    private final ClientConfig client = ClientConfig.of("broker:9092");
-    private final FakeBroker broker = new FakeBroker(scheduler, 3);
-    private final ClientMetadata cluster = new ClientMetadata(client, new ConnectionPool(client, broker, loop), loop);
     private final List<Long> heartbeats = new ArrayList<>();
     private int generation;
     private ErrorCode rebalancing = ErrorCode.NONE;
 
     /** Simulates a group whose only member is the consumer. */
     private void coordinate() {
-        broker.others.put(
-                ApiKey.FIND_COORDINATOR,
-                request -> new FindCoordinatorResponse()
-                        .setCoordinators(List.of(new Coordinator()
-                                .setKey("group")
-                                .setHost("broker")
-                                .setPort(9092))));
         broker.others.put(ApiKey.JOIN_GROUP, request -> {
             JoinGroupRequest.JoinGroupRequestProtocol protocol =
                     ((JoinGroupRequest) request).protocols().get(0);
@@ -140,6 +117,7 @@ class ConsumerMembershipTest {
                 ConsumerConfig.defaults().withGroup(GROUP).withAutoOffsetReset(OffsetReset.EARLIEST),
                 Subscription.topics(List.of(FakeBroker.TOPIC)),
                 listener,
+                GroupProtocol.classic(),
                 client,
                 cluster,
                 loop);
@@ -158,6 +136,7 @@ class ConsumerMembershipTest {
                 ConsumerConfig.defaults().withGroup(GROUP).withCommitsResets(true),
                 Subscription.topics(List.of(FakeBroker.TOPIC)),
                 RebalanceListener.NONE,
+                GroupProtocol.classic(),
                 client,
                 cluster,
                 loop);
@@ -342,6 +321,7 @@ class ConsumerMembershipTest {
                         .withAutoOffsetReset(OffsetReset.EARLIEST),
                 Subscription.topics(List.of(FakeBroker.TOPIC)),
                 RebalanceListener.NONE,
+                GroupProtocol.classic(),
                 client,
                 cluster,
                 loop);

@@ -34,8 +34,12 @@ class PublicApiTest {
             .because("implementation classes belong below io.rowlock.client.internal");
 
     @ArchTest
-    static final ArchRule theApiExposesNoInternalType =
-            classes().that().resideInAPackage(ROOT).and().arePublic().should(exposeNoInternalType());
+    static final ArchRule theApiExposesNoInternalType = classes()
+            .that()
+            .resideInAnyPackage(ROOT, ROOT + ".share")
+            .and()
+            .arePublic()
+            .should(exposeNoInternalType());
 
     private static ArchCondition<JavaClass> exposeNoInternalType() {
         return new ArchCondition<>("expose no internal type") {

@@ -84,7 +84,8 @@ public abstract class ApiAccess {
             TimestampType timestampType,
             byte @Nullable [] key,
             byte @Nullable [] value,
-            List<RecordHeader> headers);
+            List<RecordHeader> headers,
+            int deliveryCount);
 
     /** Sends any request on the client's shared connection to an address, without retries. For the node's command line. */
     public abstract <R extends ApiMessage> CompletionStage<R> send(

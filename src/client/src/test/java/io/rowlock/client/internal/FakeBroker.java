@@ -34,9 +34,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -65,6 +67,9 @@ public final class FakeBroker implements PeerNetwork {
 
     /** The handlers of all other APIs, and of ListOffsets. */
     public final Map<ApiKey, UnaryOperator<ApiMessage>> others = new EnumMap<>(ApiKey.class);
+
+    /** The APIs that it does not advertise. */
+    public final Set<ApiKey> unserved = EnumSet.noneOf(ApiKey.class);
 
     /** The brokers in its metadata, by id. */
     public final Map<Integer, String> hosts = new HashMap<>(Map.of(1, "broker"));
@@ -137,6 +142,7 @@ public final class FakeBroker implements PeerNetwork {
             case API_VERSIONS ->
                 new ApiVersionsResponse()
                         .setApiKeys(Arrays.stream(ClientApi.values())
+                                .filter(each -> !unserved.contains(each.key()))
                                 .map(each -> new ApiVersion()
                                         .setApiKey(each.key().id())
                                         .setMinVersion(each.minVersion())

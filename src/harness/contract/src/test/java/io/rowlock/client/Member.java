@@ -26,11 +26,15 @@ class Member implements RebalanceListener {
     private volatile @Nullable Throwable failure;
 
     Member(RowlockClient client, GroupConfig group, Subscription subscription) {
+        this(client, group, subscription, GroupProtocol.classic());
+    }
+
+    Member(RowlockClient client, GroupConfig group, Subscription subscription, GroupProtocol protocol) {
         ConsumerConfig config = ConsumerConfig.defaults()
                 .withGroup(group)
                 .withAutoOffsetReset(OffsetReset.EARLIEST)
                 .withApiTimeout(SteadyStream.PATIENCE);
-        this.consumer = client.consumer(config, subscription, this);
+        this.consumer = client.consumer(config, subscription, this, protocol);
     }
 
     Member begin() {

@@ -30,6 +30,8 @@ interface TestServer extends AutoCloseable {
                         .dataDirectory(data)
                         .port(port)
                         .setting("log.retention.ms", "-1")
+                        .setting("group.consumer.min.heartbeat.interval.ms", "200")
+                        .setting("group.consumer.heartbeat.interval.ms", "200")
                         .start();
             }
 
@@ -59,6 +61,16 @@ interface TestServer extends AutoCloseable {
                 "0",
                 "log.retention.ms",
                 "-1",
+                "group.consumer.min.heartbeat.interval.ms",
+                "200",
+                "group.consumer.heartbeat.interval.ms",
+                "200",
+                "share.coordinator.state.topic.num.partitions",
+                "1",
+                "share.coordinator.state.topic.replication.factor",
+                "1",
+                "share.coordinator.state.topic.min.isr",
+                "1",
                 "transaction.state.log.num.partitions",
                 "1");
         return process(TestServers.kafka("contract", settings));

@@ -5,6 +5,7 @@ import io.rowlock.client.ClientException;
 import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.GroupConfig;
 import io.rowlock.client.GroupMetadata;
+import io.rowlock.client.GroupProtocol;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
@@ -14,6 +15,8 @@ import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.RetryPolicy;
 import io.rowlock.client.internal.consumer.classic.ClassicMembership;
 import io.rowlock.client.internal.consumer.classic.GroupRequests;
+import io.rowlock.client.internal.consumer.incremental.FallbackMembership;
+import io.rowlock.client.internal.consumer.incremental.IncrementalMembership;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.metadata.OffsetLookup;
@@ -22,11 +25,11 @@ import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +68,7 @@ public final class ConsumerLoop {
     public ConsumerLoop(
             ConsumerConfig config,
             Subscription subscription,
+            GroupProtocol protocol,
             AssignmentReconciler.Listener listener,
             ClientConfig client,
             ClientMetadata cluster,
@@ -86,8 +90,27 @@ public final class ConsumerLoop {
             this.membership = new ManualAssignment(fixed.starts(), cluster, reconciler);
         } else if (group != null && coordinator != null) {
             GroupRequests requests = new GroupRequests(group, coordinator, client, groupTag, joinTag);
-            this.membership = new ClassicMembership(
+            ConsumerMembership classic = new ClassicMembership(
                     group, subscription, requests, assignment, reconciler, client, cluster, loop, this::fail);
+            if (protocol instanceof GroupProtocol.Incremental wanted) {
+                Function<Consumer<ClientException>, IncrementalMembership> incremental =
+                        onFatalError -> new IncrementalMembership(
+                                group,
+                                wanted.remoteAssignor(),
+                                subscription,
+                                coordinator,
+                                groupTag,
+                                reconciler,
+                                client,
+                                cluster,
+                                loop,
+                                onFatalError);
+                this.membership = wanted.fallsBack()
+                        ? new FallbackMembership(incremental, classic, this::fail)
+                        : incremental.apply(this::fail);
+            } else {
+                this.membership = classic;
+            }
         } else {
             throw new IllegalArgumentException("a consumer that subscribes to topics needs a group");
         }
@@ -159,11 +182,7 @@ public final class ConsumerLoop {
 
     /** Fails the stream if the refresh was denied, because the consumer would otherwise wait forever. */
     private void handleMetadata() {
-        ClientException denied = namedTopics.stream()
-                .map(cluster::accessFailure)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(cluster.authenticationFailure());
+        ClientException denied = cluster.accessFailure(namedTopics);
         if (denied != null && !closing) {
             fail(denied);
         }

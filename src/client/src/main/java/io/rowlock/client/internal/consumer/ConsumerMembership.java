@@ -12,7 +12,7 @@ public interface ConsumerMembership {
     /**
      * The identity that a consumer sends with its commits.
      *
-     * @param generation the group's generation; -1 if the consumer is not a member
+     * @param generation the group's generation, or the member epoch in the consumer protocol; -1 if the consumer is not a member
      */
     record Identity(
             int generation, String memberId, @Nullable String instanceId) {

@@ -5,19 +5,15 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rowlock.client.CorruptRecordException;
 import io.rowlock.client.IncomingRecord;
-import io.rowlock.client.RecordHeader;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.metadata.LogPosition;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
-import io.rowlock.protocol.record.RecordReader;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One partition's record batches from a Fetch response, decoded in chunks on demand.
@@ -32,9 +28,6 @@ final class FetchedRecords {
 
     private static final UUID NO_TOPIC_ID = new UUID(0, 0);
 
-    /** The limit on a decompressed batch, far above what producers create. */
-    private static final long BATCH_BYTES_MAX = 1L << 30;
-
     /**
      * @param records the records for the application; may be empty
      * @param next the position after them
@@ -42,7 +35,7 @@ final class FetchedRecords {
     record Chunk(List<IncomingRecord> records, LogPosition next) {}
 
     private final TopicPartition partition;
-    private final @Nullable UUID topicId;
+    private final BatchDecoder decoder;
     private final AbortedTransactionFilter aborted;
     private final ByteBuf batches;
     private final LogPosition end;
@@ -61,7 +54,7 @@ final class FetchedRecords {
             ByteBuf received,
             AbortedTransactionFilter aborted) {
         this.partition = partition;
-        this.topicId = topicId.equals(NO_TOPIC_ID) ? null : topicId;
+        this.decoder = new BatchDecoder(partition, topicId.equals(NO_TOPIC_ID) ? null : topicId);
         this.aborted = aborted;
         this.next = from;
         int index = received.readerIndex();
@@ -144,42 +137,11 @@ final class FetchedRecords {
         if (aborted.shouldSkip(batch)) {
             return 0;
         }
-        int bytes = 0;
-        try (RecordReader reader = RecordReader.open(batch, BATCH_BYTES_MAX)) {
-            while (reader.next()) {
-                if (reader.offset() >= next.offset()) {
-                    byte[] key = bytes(reader.key());
-                    byte[] value = bytes(reader.value());
-                    bytes += (key == null ? 0 : key.length) + (value == null ? 0 : value.length);
-                    into.add(ApiAccess.get()
-                            .incomingRecord(
-                                    partition,
-                                    topicId,
-                                    reader.offset(),
-                                    batch.partitionLeaderEpoch(),
-                                    reader.timestamp(),
-                                    batch.timestampType(),
-                                    key,
-                                    value,
-                                    headers(reader)));
-                }
-            }
+        long from = next.offset();
+        try {
+            return decoder.decode(batch, offset -> offset >= from ? 1 : BatchDecoder.SKIP, into);
         } catch (InvalidRecordsException e) {
-            throw ApiAccess.get().corruptRecord(partition, next.offset(), String.valueOf(e.getMessage()));
+            throw ApiAccess.get().corruptRecord(partition, from, String.valueOf(e.getMessage()));
         }
-        return bytes;
-    }
-
-    private static List<RecordHeader> headers(RecordReader reader) {
-        return reader.headers().isEmpty()
-                ? List.of()
-                : reader.headers().stream()
-                        .map(header ->
-                                new RecordHeader(header.key().toString(StandardCharsets.UTF_8), bytes(header.value())))
-                        .toList();
-    }
-
-    private static byte @Nullable [] bytes(@Nullable ByteBuf buffer) {
-        return buffer == null ? null : ByteBufUtil.getBytes(buffer);
     }
 }

@@ -38,6 +38,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class OffsetCommitter {
 
+    private static final Set<ErrorCode> IDENTITY_ERRORS = Set.of(
+            ErrorCode.UNKNOWN_MEMBER_ID,
+            ErrorCode.ILLEGAL_GENERATION,
+            ErrorCode.STALE_MEMBER_EPOCH,
+            ErrorCode.FENCED_MEMBER_EPOCH);
+
     /** One call of {@link #commit}. */
     private static final class Commit {
         /** Without the partitions that a later commit has stored. */
@@ -229,8 +235,7 @@ final class OffsetCommitter {
         for (TopicPartition id : commit.offsets.keySet()) {
             ErrorCode error = errors.get(id);
             if (error != null) {
-                boolean isUnknownMember = error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION;
-                return isUnknownMember && membership.onIdentityRejected(identity, error)
+                return IDENTITY_ERRORS.contains(error) && membership.onIdentityRejected(identity, error)
                         ? new RetriableClientException(
                                 "this consumer is not a member of the current generation: " + error, null)
                         : coordinator.toException(error);

@@ -1,6 +1,8 @@
 package io.rowlock.client.internal.consumer;
 
+import io.smallrye.mutiny.Multi;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -8,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  * Delivers items to a subscriber according to its demand. Confined to the client's event loop, except for the methods
  * of {@link Flow.Subscription}.
  */
-final class RecordSubscription<T> implements Flow.Subscription {
+public final class RecordSubscription<T> implements Flow.Subscription {
 
     /** Yields the event loop to other tasks after this many items. */
     private static final int ITEMS_PER_RUN_MAX = 1_000;
 
     /** Supplies the items. */
-    interface Source<T> {
+    public interface Source<T> {
         /** Returns null if no item is available. */
         @Nullable
         T next();
@@ -28,10 +30,20 @@ final class RecordSubscription<T> implements Flow.Subscription {
     private @Nullable IllegalArgumentException badRequest;
 
     /** @param wake schedules a call of {@link #deliver}; may run on any thread */
-    RecordSubscription(Flow.Subscriber<? super T> subscriber, Source<T> source, Runnable wake) {
+    public RecordSubscription(Flow.Subscriber<? super T> subscriber, Source<T> source, Runnable wake) {
         this.subscriber = subscriber;
         this.source = source;
         this.wake = wake;
+    }
+
+    /** Returns a stream that fails for every subscriber but the first. */
+    public static <T> Multi<T> once(AtomicBoolean subscribed, Flow.Publisher<T> publisher) {
+        return Multi.createFrom()
+                .deferred(() -> subscribed.compareAndSet(false, true)
+                        ? Multi.createFrom().publisher(publisher)
+                        : Multi.createFrom()
+                                .failure(new IllegalStateException(
+                                        "a consumer allows only one subscription: create another consumer")));
     }
 
     @Override
@@ -51,14 +63,25 @@ final class RecordSubscription<T> implements Flow.Subscription {
     @Override
     public void cancel() {
         done = true;
+        wake.run();
+    }
+
+    /** Returns whether the stream has ended, or the subscriber has cancelled it. */
+    public boolean isDone() {
+        return done;
+    }
+
+    /** Returns the number of items that are requested and not delivered. */
+    public long demand() {
+        return done ? 0 : requested.get();
     }
 
     boolean hasDemand() {
-        return !done && requested.get() > 0;
+        return demand() > 0;
     }
 
     /** Delivers available items. Returns whether more may be available right away. */
-    boolean deliver() {
+    public boolean deliver() {
         if (badRequest != null) {
             fail(badRequest);
         }
@@ -75,14 +98,14 @@ final class RecordSubscription<T> implements Flow.Subscription {
         return true;
     }
 
-    void complete() {
+    public void complete() {
         if (!done) {
             done = true;
             subscriber.onComplete();
         }
     }
 
-    void fail(Throwable failure) {
+    public void fail(Throwable failure) {
         if (!done) {
             done = true;
             subscriber.onError(failure);

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -158,6 +159,15 @@ public final class ClientMetadata {
         return lastFailure == null && error(topic) == denied
                 ? ApiAccess.get().refused(denied, "topic " + topic + ": " + denied + ", " + denied.defaultMessage())
                 : authenticationFailure();
+    }
+
+    /** Like {@link #accessFailure(String)}, for the first of several topics that has a failure. */
+    public @Nullable ClientException accessFailure(Set<String> names) {
+        return names.stream()
+                .map(this::accessFailure)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(authenticationFailure());
     }
 
     /** Returns a partition's leader. Its id is {@link Leader#NO_LEADER} while it is unknown. */

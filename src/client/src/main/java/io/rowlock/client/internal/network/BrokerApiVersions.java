@@ -24,6 +24,11 @@ final class BrokerApiVersions {
         return features.getOrDefault(feature, (short) 0);
     }
 
+    boolean supports(ApiRange api) {
+        ApiVersion served = ranges.get(api.key().id());
+        return served != null && served.maxVersion() >= api.minVersion() && served.minVersion() <= api.maxVersion();
+    }
+
     /** @throws ClientException if the client and the broker have no version in common */
     short latestUsableVersion(ApiRange api) {
         ApiVersion served = ranges.get(api.key().id());
@@ -31,13 +36,12 @@ final class BrokerApiVersions {
             throw ApiAccess.get()
                     .failure(broker + " does not support " + api.key().apiName());
         }
-        short newest = (short) Math.min(api.maxVersion(), served.maxVersion());
-        if (newest < Math.max(api.minVersion(), served.minVersion())) {
+        if (!supports(api)) {
             throw ApiAccess.get()
                     .failure(broker + " supports " + api.key().apiName() + " in versions " + served.minVersion()
                             + " to " + served.maxVersion() + ", and this client supports " + api.minVersion() + " to "
                             + api.maxVersion());
         }
-        return newest;
+        return (short) Math.min(api.maxVersion(), served.maxVersion());
     }
 }

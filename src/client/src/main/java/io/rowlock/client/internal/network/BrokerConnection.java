@@ -113,6 +113,11 @@ public final class BrokerConnection {
         });
     }
 
+    /** Returns whether the broker and the client have a version of this API in common. */
+    public CompletionStage<Boolean> supports(ApiRange api) {
+        return ensureOpen().thenApply(broker -> broker.versions().supports(api));
+    }
+
     /** Returns a feature's level at the time when the connection opened, or 0 if the cluster has not finalized it. */
     public CompletionStage<Short> finalizedLevel(String feature) {
         return ensureOpen().thenApply(broker -> broker.versions().finalizedLevel(feature));

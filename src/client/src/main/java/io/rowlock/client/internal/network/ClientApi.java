@@ -16,10 +16,19 @@ public enum ClientApi implements ApiRange {
     SYNC_GROUP(ApiKey.SYNC_GROUP, 3, 5),
     HEARTBEAT(ApiKey.HEARTBEAT, 3, 4),
     LEAVE_GROUP(ApiKey.LEAVE_GROUP, 3, 5),
+    /** Version 0 belongs to the previews before Kafka 4.0. */
+    CONSUMER_GROUP_HEARTBEAT(ApiKey.CONSUMER_GROUP_HEARTBEAT, 1, 1),
+    SHARE_GROUP_HEARTBEAT(ApiKey.SHARE_GROUP_HEARTBEAT, 1, 1),
+    /** This API and ShareAcknowledge need version 2 for record limits and renewals. */
+    SHARE_FETCH(ApiKey.SHARE_FETCH, 2, 2),
+    SHARE_ACKNOWLEDGE(ApiKey.SHARE_ACKNOWLEDGE, 2, 2),
+    DESCRIBE_SHARE_GROUP_OFFSETS(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1),
     /** This API and OffsetFetch use topic names. Version 10 and later have only topic ids. */
     OFFSET_COMMIT(ApiKey.OFFSET_COMMIT, 7, 9),
     OFFSET_FETCH(ApiKey.OFFSET_FETCH, 8, 9),
     CREATE_TOPICS(ApiKey.CREATE_TOPICS, 5, 7),
+    DESCRIBE_CONFIGS(ApiKey.DESCRIBE_CONFIGS, 1, 4),
+    INCREMENTAL_ALTER_CONFIGS(ApiKey.INCREMENTAL_ALTER_CONFIGS, 0, 1),
     METADATA(ApiKey.METADATA, 4, 13),
     INIT_PRODUCER_ID(ApiKey.INIT_PRODUCER_ID, 0, 5),
     /** Later versions are for brokers. */

@@ -15,6 +15,7 @@ import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.consumer.AssignmentReconciler;
 import io.rowlock.client.internal.consumer.ConsumerAssignment;
 import io.rowlock.client.internal.consumer.ConsumerMembership;
+import io.rowlock.client.internal.group.TopicSubscription;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Scheduler;

@@ -1,22 +1,27 @@
-package io.rowlock.client.internal.consumer.classic;
+package io.rowlock.client.internal.group;
 
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.Subscription;
+import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
 import io.rowlock.client.internal.metadata.TopicCatalog;
+import io.rowlock.client.internal.metadata.TopicLeaders;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Tracks the topics that a group member subscribes to, including new topics that match its pattern. Confined to the
  * client's event loop.
  */
-final class TopicSubscription {
+public final class TopicSubscription {
 
     private final Subscription subscription;
     private final ClientMetadata cluster;
@@ -34,7 +39,7 @@ final class TopicSubscription {
     /**
      * @param onChange runs when the topics are first known and whenever they change; never within a method of this class
      */
-    TopicSubscription(
+    public TopicSubscription(
             Subscription subscription,
             ClientConfig config,
             ClientMetadata cluster,
@@ -49,7 +54,7 @@ final class TopicSubscription {
         this.onChange = onChange;
     }
 
-    void start() {
+    public void start() {
         if (subscription instanceof Subscription.Topics topics) {
             topics.names().forEach(cluster::createIfMissing);
             names = topics.names();
@@ -59,7 +64,28 @@ final class TopicSubscription {
         }
     }
 
-    Set<String> names() {
+    /** Returns those of the partitions whose topic id is known, with their names. Requests metadata for the others. */
+    public Map<TopicIdPartition, TopicPartition> resolve(Set<TopicIdPartition> partitions) {
+        Map<UUID, String> namesById = new HashMap<>();
+        for (String name : names) {
+            TopicLeaders topic = cluster.topic(name);
+            if (topic != null) {
+                namesById.put(topic.id(), name);
+            }
+        }
+        Map<TopicIdPartition, TopicPartition> resolved = new HashMap<>();
+        for (TopicIdPartition each : partitions) {
+            String name = namesById.get(each.topicId());
+            if (name == null) {
+                cluster.refresh();
+            } else {
+                resolved.put(each, new TopicPartition(name, each.partition()));
+            }
+        }
+        return resolved;
+    }
+
+    public Set<String> names() {
         return names;
     }
 
@@ -90,7 +116,7 @@ final class TopicSubscription {
         }
     }
 
-    void close() {
+    public void close() {
         closed = true;
         next.cancel();
         names.forEach(cluster::forget);
