@@ -117,7 +117,7 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
                 IncomingRecord record,
                 String channel,
                 RecordDecoder decoder,
-                Lease lease,
+                @Nullable Lease lease,
                 @Nullable K key,
                 @Nullable T value) {
             return new IncomingKafkaRecordMetadata<>(record, channel, decoder, lease, key, value);
@@ -150,7 +150,7 @@ public final class IncomingKafkaRecord<K, T> implements ContextAwareMessage<T>, 
         }
 
         @Override
-        public Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> metadata) {
+        public @Nullable Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> metadata) {
             return metadata.lease();
         }
 

@@ -17,7 +17,7 @@ public final class IncomingKafkaRecordMetadata<K, T> {
     private final IncomingRecord source;
     private final String channel;
     private final RecordDecoder decoder;
-    private final Lease lease;
+    private final @Nullable Lease lease;
     private final @Nullable K key;
     private final @Nullable T value;
 
@@ -25,7 +25,7 @@ public final class IncomingKafkaRecordMetadata<K, T> {
             IncomingRecord source,
             String channel,
             RecordDecoder decoder,
-            Lease lease,
+            @Nullable Lease lease,
             @Nullable K key,
             @Nullable T value) {
         this.source = source;
@@ -81,6 +81,11 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         return text;
     }
 
+    /** Returns how often a queue has delivered the record, including this time. Always 1 on other channels. */
+    public int getDeliveryCount() {
+        return source.deliveryCount();
+    }
+
     public String getChannel() {
         return channel;
     }
@@ -89,6 +94,7 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         return source;
     }
 
+    @Nullable
     Lease lease() {
         return lease;
     }

@@ -9,13 +9,17 @@ import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ConnectorAttributes;
 import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.config.GroupAttributeCheck;
+import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.converter.ChannelSignatures;
 import io.rowlock.connector.incoming.Broadcast;
+import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.IncomingChannel;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.outgoing.OutboxChannel;
 import io.rowlock.connector.outgoing.OutgoingChannel;
+import io.rowlock.connector.queue.QueueChannel;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.sql.SqlMethods;
 import io.rowlock.connector.sql.SqlModes;
@@ -64,7 +68,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
 
     private static final Duration BROADCAST_SUBSCRIBE_TIMEOUT = Duration.ofSeconds(10);
 
-    private final List<IncomingChannel> incoming = new CopyOnWriteArrayList<>();
+    private final List<Inbound> incoming = new CopyOnWriteArrayList<>();
     private final List<OutgoingChannel> outgoing = new CopyOnWriteArrayList<>();
     private final List<OutboxChannel> outboxes = new CopyOnWriteArrayList<>();
     private final Map<Direction, List<ResolvedConfig>> configs =
@@ -100,14 +104,17 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                 settings,
                 resolved.attributes(),
                 IncomingChannel.configuredGroup(settings).isPresent());
-        IncomingChannel channel = new IncomingChannel(
-                vertx(),
-                settings,
-                resolved.attributes(),
-                telemetry(),
-                beans,
-                migration.addsSmallRyeMetadata(settings.getChannel()),
-                exactlyOnce);
+        boolean addsSmallRyeMetadata = migration.addsSmallRyeMetadata(settings.getChannel());
+        Inbound channel = new GroupAttributes(resolved.attributes()).isQueue()
+                ? new QueueChannel(vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata)
+                : new IncomingChannel(
+                        vertx(),
+                        settings,
+                        resolved.attributes(),
+                        telemetry(),
+                        beans,
+                        addsSmallRyeMetadata,
+                        exactlyOnce);
         incoming.add(channel);
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
                 ? channel.messages().invoke(SqlMethods::bind)
@@ -172,7 +179,11 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         }
         String channel = config.getValue(ConnectorFactory.CHANNEL_NAME_ATTRIBUTE, String.class);
         Map<String, Attribute> attributes = AttributeSources.collect(channel, config, root, beans);
-        ResolvedConfig resolved = ResolvedConfig.of(config, AttributeCheck.check(channel, direction, attributes, root));
+        List<Attribute> effective = AttributeCheck.check(channel, direction, attributes, root);
+        if (direction == Direction.INCOMING) {
+            GroupAttributeCheck.check(channel, effective, beans.defaultGroupProtocol());
+        }
+        ResolvedConfig resolved = ResolvedConfig.of(config, effective);
         Objects.requireNonNull(configs.get(direction)).add(resolved);
         return resolved;
     }
@@ -216,7 +227,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     void close(
             @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(50) @BeforeDestroyed(ApplicationScoped.class)
                     Object applicationEnds) {
-        closeAll(incoming, IncomingChannel::close);
+        closeAll(incoming, Inbound::close);
         closeAll(outgoing, OutgoingChannel::close);
         closeAll(outboxes, OutboxChannel::close);
     }

@@ -58,7 +58,14 @@ public class ApplicationBeans {
     Instance<Map<String, Object>> configurations;
 
     @Inject
+    Instance<ChannelDefaults> defaults;
+
+    @Inject
     BeanManager manager;
+
+    public String defaultGroupProtocol() {
+        return defaults.isResolvable() ? defaults.get().groupProtocol() : "classic";
+    }
 
     /** @throws IllegalArgumentException if Jackson is missing */
     public GenericJson json() {

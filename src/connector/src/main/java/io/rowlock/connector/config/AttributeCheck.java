@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,11 @@ public final class AttributeCheck {
             "pausable",
             "initially-paused");
 
-    private static final ConnectorAttribute[] ATTRIBUTES =
-            ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class);
+    /** All attributes that the connector declares. */
+    public static final List<ConnectorAttribute> ATTRIBUTES = Stream.of(
+                    ConnectorAttributes.class, GroupAttributes.class)
+            .flatMap(type -> Arrays.stream(type.getAnnotationsByType(ConnectorAttribute.class)))
+            .toList();
 
     private final String channel;
     private final Direction direction;
@@ -74,7 +78,7 @@ public final class AttributeCheck {
 
     /** The attributes that the connector declares for a direction, by name. */
     public static Map<String, ConnectorAttribute> declared(Direction direction) {
-        return Arrays.stream(ATTRIBUTES)
+        return ATTRIBUTES.stream()
                 .filter(each -> each.direction() == direction || each.direction() == Direction.INCOMING_AND_OUTGOING)
                 .collect(Collectors.toMap(ConnectorAttribute::name, each -> each));
     }
@@ -82,7 +86,7 @@ public final class AttributeCheck {
     /** The names of all attributes that the connector, the runtime, SmallRye's connector or Kafka's clients declare. */
     public static Set<String> knownNames() {
         Set<String> names = new HashSet<>(RUNTIME_ATTRIBUTES);
-        Arrays.stream(ATTRIBUTES).map(ConnectorAttribute::name).forEach(names::add);
+        ATTRIBUTES.stream().map(ConnectorAttribute::name).forEach(names::add);
         names.addAll(UnsupportedAttributes.names());
         names.addAll(SecurityAttributes.names());
         names.add(Encoder.NULL_AS_NULL);

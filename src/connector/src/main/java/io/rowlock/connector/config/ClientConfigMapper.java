@@ -83,18 +83,22 @@ public final class ClientConfigMapper {
                         + ", not " + name));
     }
 
-    public static ConsumerConfig consumer(ConnectorAttributesIncomingConfiguration config, String group) {
+    /** Maps the attributes that do not depend on the type of group. */
+    public static ConsumerConfig consumer(ConnectorAttributesIncomingConfiguration config) {
         ConsumerConfig defaults = ConsumerConfig.defaults();
-        return new ConsumerConfig(
-                OffsetReset.of(config.getAutoOffsetReset()),
-                IsolationLevel.of(config.getIsolationLevel()),
-                new FetchConfig(
+        return defaults.withAutoOffsetReset(OffsetReset.of(config.getAutoOffsetReset()))
+                .withIsolationLevel(IsolationLevel.of(config.getIsolationLevel()))
+                .withFetch(new FetchConfig(
                         config.getFetchMinBytes(),
                         config.getFetchMaxBytes(),
                         config.getMaxPartitionFetchBytes(),
                         Duration.ofMillis(config.getFetchMaxWaitMs()),
-                        defaults.fetch().bufferBytes()),
-                new GroupConfig(
+                        defaults.fetch().bufferBytes()));
+    }
+
+    public static ConsumerConfig consumer(ConnectorAttributesIncomingConfiguration config, String group) {
+        return consumer(config)
+                .withGroup(new GroupConfig(
                         group,
                         config.getGroupInstanceId().orElse(null),
                         Arrays.stream(config.getPartitionAssignmentStrategy().split(","))
@@ -102,8 +106,7 @@ public final class ClientConfigMapper {
                                 .toList(),
                         Duration.ofMillis(config.getSessionTimeoutMs()),
                         Duration.ofMillis(config.getHeartbeatIntervalMs()),
-                        Duration.ofMillis(config.getMaxPollIntervalMs())),
-                CommitStrategy.of(config) != CommitStrategy.IGNORE,
-                defaults.apiTimeout());
+                        Duration.ofMillis(config.getMaxPollIntervalMs())))
+                .withCommitsResets(CommitStrategy.of(config) != CommitStrategy.IGNORE);
     }
 }

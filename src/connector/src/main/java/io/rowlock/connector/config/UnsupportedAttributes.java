@@ -94,11 +94,8 @@ final class UnsupportedAttributes {
             new Missing("health-topic-verification-*", INCOMING_AND_OUTGOING, "false", false, ""),
             new Missing("health-readiness-t*", INCOMING_AND_OUTGOING, "false", false, ""),
             new Missing("pooled-producer*", OUTGOING, "false", false, ""),
-            new Missing("share-group*", INCOMING, "false", true, ""),
             new Missing("share.*", INCOMING, "", false, ""),
-            new Missing("group.remote.assignor", INCOMING, "", false, ""),
             new Missing("config.providers*", INCOMING_AND_OUTGOING, "", false, ""),
-            new Missing("group.protocol", INCOMING, "classic", false, ""),
             new Missing("reply.*", OUTGOING, "", false, ""),
             new Missing("partitioner.class", OUTGOING, "", true, ""));
 

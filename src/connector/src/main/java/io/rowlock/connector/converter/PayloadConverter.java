@@ -5,7 +5,9 @@ import io.rowlock.connector.ConsumerRecords;
 import io.rowlock.connector.IncomingKafkaRecordBatchMetadata;
 import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.Record;
+import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.queue.QueueBatch;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.MessageConverter;
@@ -73,9 +75,24 @@ public class PayloadConverter implements MessageConverter {
                 : converted;
     }
 
-    /** Returns null for a record that has no value for a {@link KeyedMulti}. */
+    /** Returns null for a record that has no value for a {@link KeyedMulti}. Leaves unreadable records out of a queue's batch. */
     @Override
     public @Nullable Message<?> convert(Message<?> in, Type target) {
+        Message<?> rest = in;
+        while (true) {
+            try {
+                return convertAll(rest, target);
+            } catch (SerializationException e) {
+                QueueBatch batch = rest.getMetadata(QueueBatch.class).orElse(null);
+                rest = batch == null ? null : batch.withoutUnreadable(rest, e);
+                if (rest == null) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private @Nullable Message<?> convertAll(Message<?> in, Type target) {
         RecordConverter records = Objects.requireNonNull(reader);
         Type wanted = Objects.requireNonNull(signatures)
                 .genericType(sources(in).get(0).getChannel(), target);

@@ -4,27 +4,20 @@ import io.rowlock.client.Consumer;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.IncomingKafkaRecord;
-import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.commit.PartitionAckTracker;
-import io.rowlock.connector.compat.ForeignTypes;
-import io.rowlock.connector.compat.SmallRyeMetadata;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.observability.ChannelMetrics;
-import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
 import io.rowlock.connector.sql.PositionHandler;
-import io.rowlock.connector.support.ApiAccess;
 import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.connector.transaction.PartitionLeases;
 import io.rowlock.connector.transaction.PartitionLeases.Lease;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.reactive.messaging.TracingMetadata;
-import io.smallrye.reactive.messaging.ce.CloudEventMetadata;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,11 +36,8 @@ final class ChannelSource {
 
     /** The parts that all sources of a channel share. */
     record Shared(
-            String channel,
-            String group,
             RecordDecoder decoder,
-            boolean addsSmallRyeMetadata,
-            ChannelTracing tracing,
+            MessageFactory factory,
             ChannelContext context,
             FailureStrategy failures,
             @Nullable Ordering ordering,
@@ -134,9 +124,7 @@ final class ChannelSource {
                 .transformToUniAndConcatenate(record -> message(record, batch))
                 .collect()
                 .asList()
-                .map(all -> all.isEmpty()
-                        ? null
-                        : BatchMessage.of(all, shared.context().newContext()));
+                .map(all -> all.isEmpty() ? null : shared.factory().batch(all));
     }
 
     /**
@@ -244,30 +232,12 @@ final class ChannelSource {
         // Call the commit handler first, because it must also see records that fail to deserialize.
         List<Object> handlerMetadata =
                 positions == null ? committer.metadata(record) : List.of(positions.claim(delivery.partition(), record));
-        RecordDecoder decoder = shared.decoder();
-        Decoded decoded = admitted.decoder().apply(record);
-        IncomingRecord unwrapped = decoded.record();
-        Object key = decoded.key();
-        Object value = decoded.value();
-        IncomingKafkaRecordMetadata<Object, Object> source =
-                ApiAccess.get().recordMetadata(unwrapped, shared.channel(), decoder, admitted.lease(), key, value);
-        List<Object> metadata = new ArrayList<>(List.of(source, shared.context().newContext()));
-        metadata.addAll(handlerMetadata);
-        if (ForeignTypes.HAS_SMALLRYE_METADATA && shared.addsSmallRyeMetadata()) {
-            metadata.add(SmallRyeMetadata.incoming(source));
-        }
-        TracingMetadata trace = shared.tracing().traceReceive(record, shared.group());
-        if (trace != null) {
-            metadata.add(trace);
-        }
-        CloudEventMetadata<Object> event = decoder.event(unwrapped, key, value);
-        if (event != null) {
-            metadata.add(event);
-        }
-        return ApiAccess.get()
+        return shared.factory()
                 .message(
-                        source,
-                        Metadata.from(metadata),
+                        record,
+                        admitted.decoder().apply(record),
+                        admitted.lease(),
+                        handlerMetadata,
                         any -> {
                             recordOutcome(delivery, record, null);
                             return committer.done(delivery, record).whenComplete((done, failure) -> {

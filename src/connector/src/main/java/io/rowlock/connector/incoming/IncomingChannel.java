@@ -13,12 +13,12 @@ import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
 import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
-import io.rowlock.connector.observability.ChannelTracing;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.sql.ExactlyOnce;
@@ -45,8 +45,8 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one incoming channel: creates its consumers, triggers periodic commits, and handles failure and shutdown. */
-public final class IncomingChannel {
+/** Runs one incoming channel of a consumer group: creates its consumers, triggers periodic commits, and handles failure and shutdown. */
+public final class IncomingChannel implements Inbound {
 
     private static final System.Logger LOG = System.getLogger(IncomingChannel.class.getName());
 
@@ -101,15 +101,11 @@ public final class IncomingChannel {
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
         failures = FailureStrategy.of(config, attributes, client, beans, exactlyOnce);
         String group = configuredGroup(config).orElseGet(this::randomGroup);
+        ChannelContext context = new ChannelContext(vertx);
         shared = new ChannelSource.Shared(
-                name,
-                group,
                 decoder,
-                addsSmallRyeMetadata,
-                new ChannelTracing(
-                        config.getTracingEnabled() ? telemetry : OpenTelemetry.noop(),
-                        ClientConfigMapper.clientId(config)),
-                new ChannelContext(vertx),
+                new MessageFactory(config, group, decoder, addsSmallRyeMetadata, telemetry, context),
+                context,
                 failures,
                 Ordering.of(config, attributes),
                 metrics,
@@ -166,7 +162,11 @@ public final class IncomingChannel {
                 commits,
                 leases,
                 positions,
-                client.consumer(settings, subscription, new ChainedRebalanceListener(leases, listener)));
+                client.consumer(
+                        settings,
+                        subscription,
+                        new ChainedRebalanceListener(leases, listener),
+                        new GroupAttributes(attributes).protocol(beans.defaultGroupProtocol())));
     }
 
     public static Optional<String> configuredGroup(ConnectorAttributesIncomingConfiguration config) {
@@ -191,10 +191,7 @@ public final class IncomingChannel {
                 .orElse(RebalanceListener.NONE);
     }
 
-    /**
-     * Returns the channel's messages, for one subscriber. Consumption starts on subscription. The stream never
-     * completes.
-     */
+    @Override
     public Multi<? extends Message<?>> messages() {
         int recordsMax = config.getMaxPollRecords();
         Multi<ChannelSource.LazyMessage> first =
@@ -255,7 +252,7 @@ public final class IncomingChannel {
                     unackedWarningAge.isZero() ? null : source.commits().oldestInProcess(unackedWarningAge);
             slowest = slowHere == null ? slowest : slowHere;
         }
-        metrics.oldest(oldest);
+        metrics.oldest(oldest == null ? null : oldest.startNanos());
         if (slowest == null) {
             health.warning(null);
         } else if (slowest != lastWarned) {
@@ -270,7 +267,7 @@ public final class IncomingChannel {
         lastWarned = slowest;
     }
 
-    /** Completes when the records in process are acknowledged and committed, or after the revoke timeout. */
+    @Override
     public Uni<Void> close() {
         periodicTask.cancel(false);
         if (!config.getGracefulShutdown()) {
@@ -296,6 +293,7 @@ public final class IncomingChannel {
                 .replaceWithVoid();
     }
 
+    @Override
     public ChannelHealth health() {
         return health;
     }

@@ -6,7 +6,6 @@ import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.LongUpDownCounter;
 import io.opentelemetry.api.metrics.Meter;
-import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.ports.Clock;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +24,7 @@ public final class ChannelMetrics {
     private final DoubleHistogram processing;
     private final LongUpDownCounter inProcess;
     private final Attributes channelAttributes;
-    private volatile @Nullable DeliveredRecord oldest;
+    private volatile @Nullable Long oldestStartNanos;
 
     public ChannelMetrics(OpenTelemetry telemetry, String channel, Clock clock) {
         this.channel = channel;
@@ -48,8 +47,8 @@ public final class ChannelMetrics {
                 .setUnit("s")
                 .setDescription("Time for which the oldest unacknowledged message has been in process")
                 .buildWithCallback(gauge -> {
-                    DeliveredRecord slowest = oldest;
-                    gauge.record(slowest == null ? 0 : seconds(slowest.startNanos()), channelAttributes);
+                    Long start = oldestStartNanos;
+                    gauge.record(start == null ? 0 : seconds(start), channelAttributes);
                 });
     }
 
@@ -89,8 +88,8 @@ public final class ChannelMetrics {
         processing.record(seconds(sinceNanos), attributes("process", topic, failure));
     }
 
-    /** @param delivery the oldest record in process, or null if there is none */
-    public void oldest(@Nullable DeliveredRecord delivery) {
-        oldest = delivery;
+    /** @param startNanos when the oldest record in process was delivered, or null if there is none */
+    public void oldest(@Nullable Long startNanos) {
+        oldestStartNanos = startNanos;
     }
 }

@@ -14,10 +14,12 @@ import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +43,8 @@ public final class RecordDecoder {
     private final @Nullable DeserializationFailureHandler<?> valueFailures;
     private final boolean failsOnUnreadable;
     private final boolean readsEvents;
+    /** The record of each recent failure. A failed conversion returns to the channel only as the reason of a nack. */
+    private final Map<Throwable, IncomingRecord> unreadable = Collections.synchronizedMap(new WeakHashMap<>());
 
     public RecordDecoder(
             ConnectorAttributesIncomingConfiguration config,
@@ -135,6 +139,11 @@ public final class RecordDecoder {
                 (topic, headers, value) -> value == null ? null : reader.apply(value), record, record.headers(), false);
     }
 
+    /** Returns the record that this decoder failed to read with this exception, or null for any other exception. */
+    public @Nullable IncomingRecord unreadableRecord(Throwable reason) {
+        return unreadable.get(reason);
+    }
+
     /** Whether the channel has no value deserializer, so that payloads stay bytes until they are converted. */
     public boolean defersPayloads() {
         return values == null;
@@ -159,7 +168,9 @@ public final class RecordDecoder {
             }
         } catch (RuntimeException e) {
             if (failsOnUnreadable) {
-                throw failure(e);
+                SerializationException failure = failure(e);
+                unreadable.put(failure, record);
+                throw failure;
             }
             return null;
         }

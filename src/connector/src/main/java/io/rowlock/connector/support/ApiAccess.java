@@ -52,7 +52,7 @@ public abstract class ApiAccess {
             IncomingRecord record,
             String channel,
             RecordDecoder decoder,
-            Lease lease,
+            @Nullable Lease lease,
             @Nullable K key,
             @Nullable T value);
 
@@ -69,8 +69,8 @@ public abstract class ApiAccess {
     /** Returns the record with its key and value as bytes. */
     public abstract IncomingRecord recordOf(IncomingKafkaRecordMetadata<?, ?> metadata);
 
-    /** Returns the lease under which the record was read. */
-    public abstract Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> metadata);
+    /** Returns the lease under which the record was read, or null for a record of a queue. */
+    public abstract @Nullable Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> metadata);
 
     /** Returns the decoder of the record's channel. */
     public abstract RecordDecoder decoderOf(IncomingKafkaRecordMetadata<?, ?> metadata);

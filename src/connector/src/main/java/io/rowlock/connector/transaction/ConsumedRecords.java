@@ -40,12 +40,22 @@ final class ConsumedRecords {
     private ConsumedRecords(List<? extends IncomingKafkaRecordMetadata<?, ?>> records) {
         ApiAccess api = ApiAccess.get();
         channel = records.get(0).getChannel();
-        source = api.leaseOf(records.get(0)).source();
+        source = leaseOf(records.get(0)).source();
         for (IncomingKafkaRecordMetadata<?, ?> each : records) {
             IncomingRecord record = api.recordOf(each);
-            firstOffsets.putIfAbsent(api.leaseOf(each), record.offset());
+            firstOffsets.putIfAbsent(leaseOf(each), record.offset());
             nextOffsets.put(record.topicPartition(), OffsetAndMetadata.after(record));
         }
+    }
+
+    private static Lease leaseOf(IncomingKafkaRecordMetadata<?, ?> record) {
+        Lease lease = ApiAccess.get().leaseOf(record);
+        if (lease == null) {
+            throw new IllegalArgumentException(
+                    "the message has no offsets to commit, because channel " + record.getChannel()
+                            + " is a queue. Call withTransaction without the message, or use a consumer group");
+        }
+        return lease;
     }
 
     /** See {@link io.rowlock.connector.KafkaTransactions#withTransaction(Message, java.util.function.Function)} for the exceptions. */
@@ -97,9 +107,14 @@ final class ConsumedRecords {
                 .runSubscriptionOn(source.loop());
     }
 
+    /**
+     * Checks the leases again afterwards, because a member epoch (KIP-848) can stay the same while a partition moves. From then on the
+     * offsets are pending, and a new owner waits for them.
+     */
     Uni<Void> addTo(Transaction transaction) {
         return requireCurrent()
                 .chain(group -> transaction.sendOffsets(nextOffsets, group))
+                .call(this::requireCurrent)
                 .onFailure(ConsumedRecords::isRebalance)
                 .transform(this::outdated);
     }
@@ -107,6 +122,7 @@ final class ConsumedRecords {
     private static boolean isRebalance(Throwable failure) {
         return failure instanceof RefusedException rejection
                 && (rejection.errorCode() == ErrorCode.ILLEGAL_GENERATION
+                        || rejection.errorCode() == ErrorCode.STALE_MEMBER_EPOCH
                         || rejection.errorCode() == ErrorCode.UNKNOWN_MEMBER_ID);
     }
 

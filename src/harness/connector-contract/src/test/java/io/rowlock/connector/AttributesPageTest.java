@@ -2,13 +2,12 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.config.AttributeCheck;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class AttributesPageTest {
 
     private static String table(Direction direction) {
         MarkdownTable table = new MarkdownTable("attribute", "default", "meaning");
-        Arrays.stream(ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class))
+        AttributeCheck.ATTRIBUTES.stream()
                 .filter(each -> each.direction() == direction)
                 .forEach(each -> table.row("`" + each.name() + "`", defaultOf(each), each.description()));
         return table.toString();

@@ -22,8 +22,9 @@ class PublicApiTest {
 
     private static final String ROOT = "io.rowlock.connector";
 
-    /** Every package of Rowlock except the root packages of the connector and the client. */
-    private static final Pattern INTERNAL = Pattern.compile("io\\.rowlock\\.(?!(connector|client)\\.[A-Z]).*");
+    /** Every package of Rowlock except the API packages of the connector and the client. */
+    private static final Pattern INTERNAL =
+            Pattern.compile("io\\.rowlock\\.(?!(connector|client|client\\.share)\\.[A-Z]).*");
 
     private static final JavaClasses CONNECTOR = new ClassFileImporter()
             .importUrl(Record.class.getProtectionDomain().getCodeSource().getLocation());
@@ -55,6 +56,7 @@ class PublicApiTest {
                         "SerializationException",
                         "SerializationFailureHandler",
                         "Serializer",
+                        "ShareGroupAcknowledgement",
                         "TransactionalEmitter",
                         "package-info");
     }

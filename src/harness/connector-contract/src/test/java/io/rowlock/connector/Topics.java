@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -173,6 +175,21 @@ final class Topics {
                     .collect(Collectors.toSet());
         } catch (InterruptedException | ExecutionException e) {
             throw new AssertionError(e);
+        }
+    }
+
+    /** Waits until a share group has started its partitions, and has finished all their records. */
+    void awaitDrained(String group) {
+        try (Admin admin = Admin.create(config)) {
+            Wait.until("share group " + group + " has no lag", () -> {
+                var partitions = admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+                        .partitionsToOffsetInfo(group)
+                        .get()
+                        .values();
+                return !partitions.isEmpty()
+                        && partitions.stream()
+                                .allMatch(each -> each != null && each.lag().equals(Optional.of(0L)));
+            });
         }
     }
 

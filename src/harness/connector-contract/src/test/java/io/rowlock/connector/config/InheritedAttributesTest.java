@@ -165,7 +165,7 @@ class InheritedAttributesTest {
         "kafka.ssl.truststore.password, secret",
         "kafka.tls-configuration-name, secret",
         "kafka.linger.ms, 5",
-        "kafka.group.protocol, consumer",
+        "kafka.share.acquire.mode, record_limit",
         "kafka.partitions, 3",
         "kafka.auto.offset.rest, earliest",
         "kafka.schema.registry.url, secret",

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.connector.security.SecurityAttributes;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.kafka.KafkaConnector;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +21,7 @@ class KnownNamesTest {
 
     private static Map<String, ConnectorAttribute> ours() {
         Map<String, ConnectorAttribute> ours = new HashMap<>();
-        Arrays.stream(ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class))
-                .forEach(each -> ours.put(each.name(), each));
+        AttributeCheck.ATTRIBUTES.forEach(each -> ours.put(each.name(), each));
         return ours;
     }
 

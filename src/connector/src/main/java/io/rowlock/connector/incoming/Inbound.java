@@ -1,0 +1,18 @@
+package io.rowlock.connector.incoming;
+
+import io.rowlock.connector.observability.ChannelHealth;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import org.eclipse.microprofile.reactive.messaging.Message;
+
+/** An incoming channel, of a consumer group or of a share group. */
+public interface Inbound {
+
+    /** Returns the channel's messages, for one subscriber. Consumption starts on subscription. The stream never completes. */
+    Multi<? extends Message<?>> messages();
+
+    ChannelHealth health();
+
+    /** Completes when the broker has the outcome of the messages in process, or after the revoke timeout. */
+    Uni<Void> close();
+}

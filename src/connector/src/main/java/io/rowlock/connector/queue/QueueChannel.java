@@ -1,0 +1,212 @@
+package io.rowlock.connector.queue;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RowlockClient;
+import io.rowlock.client.Subscription;
+import io.rowlock.client.share.AcquiredRecord;
+import io.rowlock.client.share.ShareConsumer;
+import io.rowlock.connector.IncomingKafkaRecord;
+import io.rowlock.connector.ShareGroupAcknowledgement;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.GroupAttributes;
+import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.fault.FailureStrategy;
+import io.rowlock.connector.incoming.Inbound;
+import io.rowlock.connector.incoming.MessageFactory;
+import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.queue.QueueOutcomes.InProcess;
+import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.serde.RecordDecoder.Decoded;
+import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.connector.support.Timers;
+import io.rowlock.ports.SystemClock;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs one incoming channel with {@code share-group=true}. The channel has no buffer, so the application's demand reaches the share
+ * consumer, which acquires records accordingly.
+ */
+public final class QueueChannel implements Inbound {
+
+    private static final System.Logger LOG = System.getLogger(QueueChannel.class.getName());
+
+    private static final long CHECK_MILLIS = 500;
+
+    /** How long closing waits for a deserializer before it interrupts it. The records are not delivered any more. */
+    private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
+
+    private final String name;
+    private final boolean isBatch;
+    private final Duration grace;
+    private final QueueSettings settings;
+    private final SerdeWorker worker;
+    private final RecordDecoder decoder;
+    private final RowlockClient client;
+    private final ShareConsumer consumer;
+    private final ChannelContext context;
+    private final MessageFactory factory;
+    private final FailureStrategy failures;
+    private final QueueOutcomes outcomes;
+    private final ChannelHealth health;
+    private final ChannelMetrics metrics;
+    private final ScheduledFuture<?> periodicCheck;
+    private final AtomicBoolean hasFailed = new AtomicBoolean();
+    /** Confined to the timer's thread. */
+    private @Nullable InProcess lastWarned;
+
+    /** @throws IllegalArgumentException if an attribute is invalid */
+    public QueueChannel(
+            Vertx vertx,
+            ConnectorAttributesIncomingConfiguration config,
+            Map<String, String> attributes,
+            OpenTelemetry telemetry,
+            ApplicationBeans beans,
+            boolean addsSmallRyeMetadata) {
+        name = config.getChannel();
+        isBatch = config.getBatch();
+        grace = Duration.ofMillis(config.getGracefulShutdown() ? config.getRevokeTimeout() : 0);
+        settings = QueueSettings.of(config, new GroupAttributes(attributes));
+        // The attribute check has rejected patterns and fixed partitions.
+        Subscription.Topics topics = (Subscription.Topics) TopicSelection.of(config, Set.of());
+        worker = new SerdeWorker(name);
+        decoder = new RecordDecoder(config, attributes, beans, worker);
+        client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
+        failures = FailureStrategy.of(config, attributes, client, beans, null);
+        client.connect();
+        consumer = client.shareConsumer(settings.consumer(), topics.names());
+        context = new ChannelContext(vertx);
+        factory = new MessageFactory(
+                config, settings.consumer().groupId(), decoder, addsSmallRyeMetadata, telemetry, context);
+        health = new ChannelHealth(config, client);
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        outcomes = new QueueOutcomes(name, settings, decoder, failures, metrics, this::fail);
+        periodicCheck = Timers.SCHEDULER.scheduleWithFixedDelay(
+                this::checkOldest, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public Multi<? extends Message<?>> messages() {
+        Multi<List<AcquiredRecord>> batches =
+                consumer.batches(isBatch ? settings.consumer().acquiredMax() : 1);
+        return batches.onItem()
+                .<Message<?>>transformToUniAndConcatenate(this::message)
+                .onFailure()
+                .invoke(this::fail)
+                .onCompletion()
+                .switchTo(Multi.createFrom().nothing());
+    }
+
+    /** Yields null if no record can be deserialized. */
+    private Uni<@Nullable Message<?>> message(List<AcquiredRecord> records) {
+        Uni<Function<IncomingRecord, Decoded>> decoding = decoder.mayBlock()
+                ? decoder.decodeOnWorker(
+                        records.stream().map(AcquiredRecord::record).toList())
+                : Uni.createFrom().item(() -> decoder::decode);
+        return decoding.emitOn(context)
+                .chain(decoded -> Multi.createFrom()
+                        .iterable(records)
+                        .onItem()
+                        .transformToUniAndConcatenate(record -> message(record, decoded))
+                        .collect()
+                        .asList())
+                .map(all -> all.isEmpty() ? null : combine(all));
+    }
+
+    private Message<?> combine(List<IncomingKafkaRecord<Object, Object>> messages) {
+        return isBatch
+                ? factory.batch(messages)
+                        .addMetadata(new ShareGroupAcknowledgement())
+                        .addMetadata(new QueueBatch(messages))
+                : messages.get(0);
+    }
+
+    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(
+            AcquiredRecord acquired, Function<IncomingRecord, Decoded> decoded) {
+        InProcess message = outcomes.begin(acquired);
+        IncomingRecord record = acquired.record();
+        try {
+            return Uni.createFrom()
+                    .item(factory.message(
+                            record, decoded.apply(record), null, List.of(message.choice), message::ack, message::nack));
+        } catch (RuntimeException e) {
+            // A failure strategy that fails has stopped the channel.
+            return Uni.createFrom()
+                    .completionStage(message.unreadable(e))
+                    .onFailure()
+                    .recoverWithUni(Uni.createFrom().nothing())
+                    .emitOn(context)
+                    .replaceWith(Uni.createFrom().nullItem());
+        }
+    }
+
+    private void checkOldest() {
+        InProcess oldest = outcomes.oldest();
+        metrics.oldest(oldest == null ? null : oldest.startNanos);
+        Duration limit = settings.consumer().renewalLimit();
+        if (oldest == null
+                || limit.isZero()
+                || Duration.ofNanos(metrics.now() - oldest.startNanos).compareTo(limit) < 0) {
+            health.warning(null);
+        } else if (oldest != lastWarned) {
+            lastWarned = oldest;
+            String text =
+                    oldest + " is not acknowledged after " + limit.toMillis() + " ms, so its lock is no longer renewed";
+            LOG.log(
+                    Level.WARNING,
+                    "Channel {0}: {1}. For slower work, raise {2}",
+                    name,
+                    text,
+                    GroupAttributes.RENEWAL_LIMIT);
+            health.warning(text);
+        }
+    }
+
+    /** Stops the channel and closes its consumer, so that other members take over the records. */
+    private void fail(Throwable why) {
+        if (hasFailed.compareAndSet(false, true)) {
+            LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", why);
+            health.markFailed(why);
+            consumer.close(grace)
+                    .subscribe()
+                    .with(
+                            done -> {},
+                            failure -> LOG.log(
+                                    Level.WARNING, "Channel " + name + " failed to close its consumer", failure));
+        }
+    }
+
+    @Override
+    public ChannelHealth health() {
+        return health;
+    }
+
+    @Override
+    public Uni<Void> close() {
+        periodicCheck.cancel(false);
+        return consumer.close(grace)
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> failures.close())
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> worker.close(SERDE_CLOSE_LIMIT))
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> client.close());
+    }
+}

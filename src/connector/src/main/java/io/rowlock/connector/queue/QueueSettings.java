@@ -1,0 +1,83 @@
+package io.rowlock.connector.queue;
+
+import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.share.AcknowledgeType;
+import io.rowlock.client.share.ShareConsumerConfig;
+import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.GroupAttributes;
+import io.rowlock.connector.config.TopicSelection;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import org.eclipse.microprofile.config.ConfigProvider;
+
+/**
+ * The attributes of a queue channel.
+ *
+ * @param onNack the outcome of a nack without a choice in its metadata
+ * @param onUnreadable the outcome of a record that cannot be deserialized
+ * @param hasFailureStrategy whether rejected records first pass {@code failure-strategy}
+ */
+public record QueueSettings(
+        ShareConsumerConfig consumer,
+        AcknowledgeType onNack,
+        AcknowledgeType onUnreadable,
+        boolean hasFailureStrategy) {
+
+    /** @throws IllegalArgumentException if an attribute is invalid */
+    static QueueSettings of(ConnectorAttributesIncomingConfiguration config, GroupAttributes attributes) {
+        try {
+            Optional<String> strategy = attributes.get("failure-strategy");
+            if (strategy.filter(name -> name.equals("delayed-retry-topic") || name.equals("retry"))
+                    .isPresent()) {
+                throw new IllegalArgumentException(
+                        "failure-strategy=" + strategy.get()
+                                + " cannot apply, because a queue retries by releasing the record. Remove it, and a nack does that");
+            }
+            return new QueueSettings(
+                    consumer(config, attributes),
+                    type(attributes, GroupAttributes.NACK_TYPE, strategy.isPresent() ? "reject" : "release"),
+                    type(attributes, GroupAttributes.UNREADABLE_TYPE, "reject"),
+                    strategy.isPresent());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("Channel " + config.getChannel() + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** The default includes the channel's name, because the application's name is its consumer group, and a group has only one type. */
+    public static Optional<String> group(ConnectorAttributesIncomingConfiguration config) {
+        return config.getGroupId()
+                .or(() -> ConfigProvider.getConfig()
+                        .getOptionalValue("quarkus.application.name", String.class)
+                        .map(application -> application + "-" + TopicSelection.baseChannelName(config.getChannel())));
+    }
+
+    private static ShareConsumerConfig consumer(
+            ConnectorAttributesIncomingConfiguration config, GroupAttributes attributes) {
+        String group = group(config)
+                .orElseThrow(() -> new IllegalArgumentException("a queue's workers need a common group. Set group.id"));
+        String limit = attributes.get(GroupAttributes.RENEWAL_LIMIT).orElse("60000");
+        if (!limit.matches("\\d{1,12}")) {
+            throw new IllegalArgumentException(
+                    GroupAttributes.RENEWAL_LIMIT + " must be a number of milliseconds, not " + limit);
+        }
+        ConsumerConfig common = ClientConfigMapper.consumer(config);
+        return new ShareConsumerConfig(
+                group,
+                common.autoOffsetReset(),
+                common.isolationLevel(),
+                common.fetch(),
+                config.getMaxPollRecords(),
+                Duration.ofMillis(Long.parseLong(limit)));
+    }
+
+    private static AcknowledgeType type(GroupAttributes attributes, String name, String byDefault) {
+        String value = attributes.get(name).orElse(byDefault);
+        return Arrays.stream(AcknowledgeType.values())
+                .filter(type -> type.name().equalsIgnoreCase(value))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException(name + " must be release, reject or accept, not " + value));
+    }
+}
