@@ -28,7 +28,7 @@ class QwcRowlockChannels extends RowlockPage {
 }
 
 /** @param {Channel} channel */
-function row({ name, incoming, topics, pattern, group, broker, health }) {
+function row({ name, incoming, topics, pattern, group, queue, broker, health }) {
   // The copies of a channel with concurrency have a suffix such as $1.
   const types = (payloadTypes[name.split('$')[0]] ?? []).join(', ')
   return html`<tr>
@@ -39,7 +39,7 @@ function row({ name, incoming, topics, pattern, group, broker, health }) {
         ? html`<code>${topics[0]}</code> <span class="badge">pattern</span>`
         : topics.map((topic) => html`<div>${topicLink(broker, topic)}</div>`)}
     </td>
-    <td>${group}</td>
+    <td>${group}${queue ? html` <span class="badge">queue</span>` : nothing}</td>
     <td>${types ? html`<code title=${types}>${types.replace(/\w+[.$]/g, '')}</code>` : html`<span class="muted">not declared</span>`}</td>
     <td>
       <span class="badge ${HEALTH_STYLES[health.state]}">${health.state}</span>

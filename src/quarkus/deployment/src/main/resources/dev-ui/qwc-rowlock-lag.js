@@ -1,4 +1,4 @@
-import { html } from 'lit'
+import { html, nothing } from 'lit'
 import { call } from './rowlock-api.js'
 import { RowlockPage, empty, limitNote, topicLink } from './rowlock-page.js'
 
@@ -31,14 +31,16 @@ class QwcRowlockLag extends RowlockPage {
   }
 
   /** @param {GroupLag} lag */
-  #renderGroup({ group, total, partitionCount, partitions }) {
+  #renderGroup({ group, queue, total, partitionCount, partitions }) {
     return html`<h2>
-        ${group} <span class="badge ${total ? 'notable' : 'good'}">${total ? `${total.toLocaleString()} behind` : 'caught up'}</span>
+        ${group} ${queue ? html`<span class="badge">queue</span>` : nothing}
+        <span class="badge ${total ? 'notable' : 'good'}">${total ? `${total.toLocaleString()} behind` : 'caught up'}</span>
       </h2>
       <table aria-label="Lag of ${group}" style="table-layout: fixed">
         <thead>
           <tr>
-            <th style="width: 40%">Topic</th><th class="number">Partition</th><th class="number">Committed offset</th>
+            <th style="width: 40%">Topic</th><th class="number">Partition</th>
+            <th class="number">${queue ? 'Start offset' : 'Committed offset'}</th>
             <th class="number">End offset</th><th class="number">Lag</th>
           </tr>
         </thead>

@@ -5,12 +5,12 @@ import { JsonRpc } from 'jsonrpc'
 /**
  * @typedef {{id: string, servers: string}} Broker
  * @typedef {{state: 'up' | 'disconnected' | 'failed' | 'unchecked', message?: string | null}} Health
- * @typedef {{name: string, incoming: boolean, topics: string[], pattern: boolean, group?: string | null, broker: string,
- *   health: Health}} Channel
+ * @typedef {{name: string, incoming: boolean, topics: string[], pattern: boolean, group?: string | null, queue: boolean,
+ *   broker: string, health: Health}} Channel
  * @typedef {{name: string, partitions: number, replicas: number, records: number, channels: string[]}} Topic
  * @typedef {{count: number, topics: Topic[]}} Topics
  * @typedef {{topic: string, partition: number, committed?: number | null, end: number, lag: number}} PartitionLag
- * @typedef {{group: string, total: number, partitionCount: number, partitions: PartitionLag[]}} GroupLag
+ * @typedef {{group: string, queue: boolean, total: number, partitionCount: number, partitions: PartitionLag[]}} GroupLag
  * @typedef {{format: 'json' | 'text' | 'hex', text: string, size: number, truncated: boolean}} Content
  * @typedef {{name: string, value?: Content | null}} Header
  * @typedef {{partition: number, offset: number, timestamp: number, key?: Content | null, value?: Content | null,

@@ -2,9 +2,11 @@ package io.rowlock.quarkus.devui;
 
 import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.incoming.IncomingChannel;
+import io.rowlock.connector.queue.QueueSettings;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import io.smallrye.reactive.messaging.health.HealthReport;
 import io.smallrye.reactive.messaging.health.HealthReporter;
@@ -22,6 +24,7 @@ final class Channels {
     /**
      * @param topics the topic names, or one pattern
      * @param group null for an outgoing channel
+     * @param queue whether the group is a share group
      */
     record Channel(
             String name,
@@ -29,6 +32,7 @@ final class Channels {
             List<String> topics,
             boolean pattern,
             @Nullable String group,
+            boolean queue,
             ResolvedConfig config) {
 
         boolean uses(String topic) {
@@ -58,15 +62,22 @@ final class Channels {
 
     private static Channel incoming(ResolvedConfig config) {
         var settings = new ConnectorAttributesIncomingConfiguration(config.config());
-        String group = IncomingChannel.configuredGroup(settings).orElse(null);
+        boolean queue = new GroupAttributes(config.attributes()).isQueue();
+        String group = (queue ? QueueSettings.group(settings) : IncomingChannel.configuredGroup(settings)).orElse(null);
         return new Channel(
-                settings.getChannel(), true, TopicSelection.names(settings), settings.getPattern(), group, config);
+                settings.getChannel(),
+                true,
+                TopicSelection.names(settings),
+                settings.getPattern(),
+                group,
+                queue,
+                config);
     }
 
     private static Channel outgoing(ResolvedConfig config) {
         var settings = new ConnectorAttributesOutgoingConfiguration(config.config());
         String topic = settings.getTopic().orElseGet(settings::getChannel);
-        return new Channel(settings.getChannel(), false, List.of(topic), false, null, config);
+        return new Channel(settings.getChannel(), false, List.of(topic), false, null, false, config);
     }
 
     Health health(Channel channel) {

@@ -6,6 +6,11 @@ import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.share.ShareConsumer;
+import io.rowlock.client.share.ShareConsumerConfig;
+import io.rowlock.client.share.ShareOffset;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,32 +18,47 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lag of one consumer group.
+ * The lag of one group.
  *
+ * @param queue whether it is a share group
  * @param total the sum over all partitions
  * @param partitions the first {@value #ROWS_MAX} partitions
  */
-public record GroupLag(String group, long total, int partitionCount, List<Row> partitions) {
+public record GroupLag(String group, boolean queue, long total, int partitionCount, List<Row> partitions) {
 
     static final int ROWS_MAX = 500;
 
-    /** @param lag counted from the log start offset if the group has not committed, or if retention has passed its offset */
+    /**
+     * @param committed the start offset for a share group
+     * @param lag counted from the log start offset if the group has not committed, or if retention has passed its offset
+     */
     public record Row(String topic, int partition, @Nullable Long committed, long end, long lag) {}
 
+    /** @param lag -1 if the broker does not report it */
+    private record Progress(long offset, long lag) {}
+
     /** Reads the offsets without joining the group. Lists a partition if it has a commit or its topic is subscribed. */
-    static GroupLag read(Connection connection, String group, List<String> topics, Predicate<String> isSubscribed) {
+    static GroupLag read(
+            Connection connection, String group, boolean queue, List<String> topics, Predicate<String> isSubscribed) {
         List<TopicPartition> candidates = Connection.partitions(connection.describe(topics));
-        Map<TopicPartition, OffsetAndMetadata> committed =
-                candidates.isEmpty() ? Map.of() : committed(connection, group, candidates);
+        Map<TopicPartition, Progress> progress = new HashMap<>();
+        if (!candidates.isEmpty() && queue) {
+            shareOffsets(connection, group, candidates)
+                    .forEach((id, offset) -> progress.put(id, new Progress(offset.startOffset(), offset.lag())));
+        } else if (!candidates.isEmpty()) {
+            committed(connection, group, candidates)
+                    .forEach((id, commit) -> progress.put(id, new Progress(commit.offset(), -1)));
+        }
         List<TopicPartition> partitions = candidates.stream()
-                .filter(each -> committed.containsKey(each) || isSubscribed.test(each.topic()))
+                .filter(each -> progress.containsKey(each) || isSubscribed.test(each.topic()))
                 .toList();
         Offsets offsets = connection.offsets(partitions);
         List<Row> rows = partitions.stream()
-                .map(each -> row(each, committed.get(each), offsets))
+                .map(each -> row(each, progress.get(each), offsets))
                 .toList();
         return new GroupLag(
                 group,
+                queue,
                 rows.stream().mapToLong(Row::lag).sum(),
                 rows.size(),
                 rows.stream().limit(ROWS_MAX).toList());
@@ -58,14 +78,28 @@ public record GroupLag(String group, long total, int partitionCount, List<Row> p
         }
     }
 
-    private static Row row(TopicPartition partition, @Nullable OffsetAndMetadata commit, Offsets offsets) {
+    private static Map<TopicPartition, ShareOffset> shareOffsets(
+            Connection connection, String group, List<TopicPartition> partitions) {
+        ShareConsumer consumer = connection
+                .client()
+                .shareConsumer(
+                        ShareConsumerConfig.inGroup(group),
+                        List.of(partitions.get(0).topic()));
+        try {
+            return connection.await(consumer.offsets(Set.copyOf(partitions)));
+        } finally {
+            consumer.close(Duration.ZERO).await().indefinitely();
+        }
+    }
+
+    private static Row row(TopicPartition partition, @Nullable Progress progress, Offsets offsets) {
         long end = offsets.end(partition);
-        long position = Math.max(offsets.start(partition), commit == null ? 0 : commit.offset());
+        long position = Math.max(offsets.start(partition), progress == null ? 0 : progress.offset());
         return new Row(
                 partition.topic(),
                 partition.partition(),
-                commit == null ? null : commit.offset(),
+                progress == null ? null : progress.offset(),
                 end,
-                Math.max(0, end - position));
+                progress == null || progress.lag() < 0 ? Math.max(0, end - position) : progress.lag());
     }
 }

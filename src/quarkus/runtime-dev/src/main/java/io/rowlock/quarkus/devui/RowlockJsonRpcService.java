@@ -41,6 +41,7 @@ public class RowlockJsonRpcService {
             List<String> topics,
             boolean pattern,
             @Nullable String group,
+            boolean queue,
             String broker,
             Channels.Health health) {}
 
@@ -82,6 +83,7 @@ public class RowlockJsonRpcService {
                         each.topics(),
                         each.pattern(),
                         each.group(),
+                        each.queue(),
                         connections.of(each.config()).id(),
                         channels.health(each)))
                 .toList());
@@ -125,7 +127,7 @@ public class RowlockJsonRpcService {
             List<String> topics = connection.topicNames();
             List<Channel> own = channelsOf(connection);
             if (!group.isEmpty()) {
-                return List.of(GroupLag.read(connection, group, topics, subscription(own, group)));
+                return List.of(GroupLag.read(connection, group, isQueue(own, group), topics, subscription(own, group)));
             }
             return own.stream()
                     .map(Channel::group)
@@ -135,10 +137,15 @@ public class RowlockJsonRpcService {
                     .map(each -> GroupLag.read(
                             connection,
                             each,
+                            isQueue(own, each),
                             topics.stream().filter(subscription(own, each)).toList(),
                             topic -> true))
                     .toList();
         });
+    }
+
+    private static boolean isQueue(List<Channel> own, String group) {
+        return own.stream().anyMatch(each -> each.queue() && group.equals(each.group()));
     }
 
     private static Predicate<String> subscription(List<Channel> own, String group) {

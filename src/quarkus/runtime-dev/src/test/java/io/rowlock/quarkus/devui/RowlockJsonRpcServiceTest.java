@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.client.Consumer;
 import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.OffsetReset;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.Producer;
 import io.rowlock.client.ProducerConfig;
@@ -13,6 +14,8 @@ import io.rowlock.client.SentRecord;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.share.ShareConsumer;
+import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.embedded.EmbeddedBroker;
@@ -93,13 +96,15 @@ class RowlockJsonRpcServiceTest {
 
         assertThat(value(service.channels()))
                 .containsExactly(
-                        new ChannelRow("a", true, List.of("x", "y"), false, "g", "a", new Channels.Health("up", null)),
+                        new ChannelRow(
+                                "a", true, List.of("x", "y"), false, "g", false, "a", new Channels.Health("up", null)),
                         new ChannelRow(
                                 "b",
                                 true,
                                 List.of("x.*"),
                                 true,
                                 "g",
+                                false,
                                 "a",
                                 new Channels.Health("failed", "cannot deserialize")),
                         new ChannelRow(
@@ -108,10 +113,18 @@ class RowlockJsonRpcServiceTest {
                                 List.of("z"),
                                 false,
                                 null,
+                                false,
                                 "a",
                                 new Channels.Health("disconnected", "not connected")),
                         new ChannelRow(
-                                "d", false, List.of("d"), false, null, "a", new Channels.Health("unchecked", null)));
+                                "d",
+                                false,
+                                List.of("d"),
+                                false,
+                                null,
+                                false,
+                                "a",
+                                new Channels.Health("unchecked", null)));
     }
 
     @Test
@@ -181,12 +194,36 @@ class RowlockJsonRpcServiceTest {
         assertThat(value(service.lag("", "")))
                 .containsExactly(new GroupLag(
                         "own",
+                        false,
                         3,
                         2,
                         List.of(new GroupLag.Row("lagging", 0, 1L, 3, 2), new GroupLag.Row("lagging", 1, null, 1, 1))));
         assertThat(value(service.lag("", "other")))
-                .containsExactly(new GroupLag("other", 0, 1, List.of(new GroupLag.Row("lagging", 1, 1L, 1, 0))));
-        assertThat(value(service.lag("", "unknown"))).containsExactly(new GroupLag("unknown", 0, 0, List.of()));
+                .containsExactly(new GroupLag("other", false, 0, 1, List.of(new GroupLag.Row("lagging", 1, 1L, 1, 0))));
+        assertThat(value(service.lag("", "unknown"))).containsExactly(new GroupLag("unknown", false, 0, 0, List.of()));
+    }
+
+    @Test
+    void theLagOfAQueueCountsItsUnfinishedRecords() {
+        BROKER.createTopic("jobs", 1);
+        incoming.add(config("jobs", Map.of("share-group", "true", "group.id", "workers")));
+        for (int i = 0; i < 3; i++) {
+            value(service.send("", "jobs", 0, "", "null", "v", "text", ""));
+        }
+        Connection connection = connections.get("");
+        ShareConsumer queue = connection
+                .client()
+                .shareConsumer(
+                        ShareConsumerConfig.inGroup("workers").withAutoOffsetReset(OffsetReset.EARLIEST),
+                        List.of("jobs"));
+        connection.await(queue.batches(3)
+                .toUni()
+                .call(records -> records.get(1).accept())
+                .call(() -> queue.close(Duration.ZERO)));
+
+        assertThat(value(service.channels())).extracting(ChannelRow::queue).containsExactly(true);
+        assertThat(value(service.lag("", "")))
+                .containsExactly(new GroupLag("workers", true, 2, 1, List.of(new GroupLag.Row("jobs", 0, 0L, 3, 2))));
     }
 
     @ParameterizedTest

@@ -12,6 +12,8 @@ import io.rowlock.client.SentRecord;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.share.ShareConsumer;
+import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.connector.ConsumerRecord;
 import io.rowlock.connector.ProducerRecord;
 import io.rowlock.connector.serde.DefaultSerde;
@@ -20,6 +22,7 @@ import io.rowlock.quarkus.ObjectMapperSerializer;
 import io.rowlock.quarkus.runtime.WireFormat;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -164,6 +167,37 @@ public final class RowlockCompanion implements AutoCloseable {
                 offsets.close(timeout).await().indefinitely();
             }
         }
+    }
+
+    /**
+     * Waits until a queue has finished all records of a topic: they are accepted, rejected, or have reached the delivery limit.
+     *
+     * @param group the channel's {@code group.id}, which is {@code <quarkus.application.name>-<channel>} by default
+     */
+    public void awaitDrained(String group, String topic) {
+        Map<TopicPartition, Long> ends = endOffsets(topic);
+        if (ends.isEmpty()) {
+            throw new AssertionError(
+                    "Share group " + group + " cannot drain topic " + topic + ", which does not exist");
+        }
+        ShareConsumer queue = client.shareConsumer(ShareConsumerConfig.inGroup(group), List.of(topic));
+        try {
+            if (!poll(timeout, () -> unfinished(queue, ends).isEmpty())) {
+                throw timedOut(
+                        "share group " + group + " to drain topic " + topic,
+                        "Unfinished records: " + unfinished(queue, ends));
+            }
+        } finally {
+            queue.close(Duration.ZERO).await().indefinitely();
+        }
+    }
+
+    /** All records of a partition that the group has not started count as unfinished. */
+    private Map<TopicPartition, Long> unfinished(ShareConsumer queue, Map<TopicPartition, Long> ends) {
+        Map<TopicPartition, Long> counts = new HashMap<>(ends);
+        get(queue.offsets(ends.keySet())).forEach((partition, offset) -> counts.put(partition, offset.lag()));
+        counts.values().removeIf(count -> count == 0);
+        return counts;
     }
 
     private static List<IncomingRecord> uncommitted(
