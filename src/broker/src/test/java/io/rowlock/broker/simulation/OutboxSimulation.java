@@ -7,19 +7,10 @@ import java.util.Map;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates a cluster that relays outboxes under all faults. Returns the failure of a seed, or null. Also runs inside a mutant. */
-public final class OutboxSimulation implements LongFunction<@Nullable String> {
+/** Simulates a cluster that relays outboxes under all faults. */
+public final class OutboxSimulation extends SeededSimulation {
     @Override
-    public @Nullable String apply(long seed) {
-        try {
-            run(seed);
-            return null;
-        } catch (RuntimeException | AssertionError e) {
-            return e.toString();
-        }
-    }
-
-    static EventCounts run(long seed) {
+    EventCounts run(long seed) {
         SimWorld world = new SimWorld(
                 seed,
                 List.of(Durability.values()).get(Math.floorMod(seed, 3)),

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@link OutboxSimulation}. {@code rowlock.simulation.seeds} sets the number of seeds, and {@code rowlock.simulation.seed} the first. */
+/** Runs {@link OutboxSimulation}. */
 class OutboxSimulationTest {
     private static final int SEEDS = Tier.choose(12, 300);
-    private static final int PLANTED_SEEDS_MAX = 200;
 
+    private final SeededSimulation simulation = new OutboxSimulation();
     private final QuietLog quiet = new QuietLog("io.rowlock");
 
     @AfterEach
@@ -31,12 +31,7 @@ class OutboxSimulationTest {
     @Test
     @BothTiers
     void everyCommittedRowAppearsOnceAndInOrder() throws InterruptedException {
-        int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
-        EventCounts events =
-                new SeedRunner(OutboxSimulationTest::run).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
-        System.out.println("Outboxes: " + events);
-        if (count >= SEEDS) {
-            assertThat(List.of(
+        simulation.assertPasses(SEEDS, 
                             "rows delivered",
                             "rows held",
                             "outbox takeovers",
@@ -44,14 +39,12 @@ class OutboxSimulationTest {
                             "batches cancelled",
                             "relay writes fenced",
                             "failovers that lost relay writes",
-                            "transactions rolled back"))
-                    .allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
-        }
+                            "transactions rolled back");
     }
 
     @Test
     void aSeedIsOneHistory() {
-        assertThat(run(1)).hasToString(run(1).toString());
+        assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }
 
     @LongTier
@@ -64,29 +57,7 @@ class OutboxSimulationTest {
             new rows overtake held ones;           RoundPlan;                candidates = lane.hasHeldRows();             candidates = false
             a fenced relay continues;              SourceLease;              !applied;                                    false
             """)
-    @SuppressWarnings("unchecked") // The mutant is an OutboxSimulation.
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
-        LongFunction<@Nullable String> mutant = new Mutant(
-                        "io.rowlock.broker", new Change("outbox." + className, from, to))
-                .create(OutboxSimulation.class, LongFunction.class);
-        long seed = 0;
-        String failure = mutant.apply(seed);
-        while (failure == null && seed < PLANTED_SEEDS_MAX) {
-            failure = mutant.apply(++seed);
-        }
-        System.out.println(bug + ": seed " + seed + ": " + failure);
-        assertThat(failure).contains("rule 11");
-        assertThat(new OutboxSimulation().apply(seed))
-                .as("the same seed without the bug")
-                .isNull();
-    }
-
-    private static EventCounts run(long seed) {
-        try {
-            return OutboxSimulation.run(seed);
-        } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
-                    "Repeat it with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
-        }
+        simulation.assertFinds(bug, new Change("outbox." + className, from, to), 11);
     }
 }

@@ -7,23 +7,14 @@ import java.util.Set;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Simulates a share group under faults. Returns the failure of a seed, or null. Also runs inside a mutant. */
-public final class ShareSimulation implements LongFunction<@Nullable String> {
+/** Simulates a share group under faults. */
+public final class ShareSimulation extends SeededSimulation {
     /** These faults protect only the cluster's main topic from data loss, and not the dead-letter topic. */
     private static final Set<String> OMITTED_FAULTS =
             Set.of("replaced disk", "older copy of a disk", "failing disk", "other durability");
 
     @Override
-    public @Nullable String apply(long seed) {
-        try {
-            run(seed);
-            return null;
-        } catch (RuntimeException | AssertionError e) {
-            return e.toString();
-        }
-    }
-
-    static EventCounts run(long seed) {
+    EventCounts run(long seed) {
         SimWorld world = new SimWorld(
                 seed,
                 Durability.FSYNC,

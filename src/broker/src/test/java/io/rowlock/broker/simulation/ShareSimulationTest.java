@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs {@link ShareSimulation}. {@code rowlock.simulation.seeds} sets the number of seeds, and {@code rowlock.simulation.seed} the first. */
+/** Runs {@link ShareSimulation}. */
 class ShareSimulationTest {
     private static final int SEEDS = Tier.choose(6, 200);
-    private static final int PLANTED_SEEDS_MAX = 200;
 
+    private final SeededSimulation simulation = new ShareSimulation();
     private final QuietLog quiet = new QuietLog("io.rowlock");
 
     @AfterEach
@@ -31,27 +31,19 @@ class ShareSimulationTest {
     @Test
     @BothTiers
     void everyRecordIsDeliveredAndNoneAfterItsAcknowledgement() throws InterruptedException {
-        int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
-        EventCounts events =
-                new SeedRunner(ShareSimulationTest::run).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
-
-        System.out.println("Share groups: " + events);
-        if (count >= SEEDS) {
-            assertThat(List.of(
+        simulation.assertPasses(SEEDS, 
                             "acknowledgements confirmed",
                             "redeliveries",
                             "dead letters",
                             "share sessions lost",
                             "acknowledgement: NOT_LEADER_OR_FOLLOWER",
                             "outages of the store",
-                            "replies lost after the commit"))
-                    .allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
-        }
+                            "replies lost after the commit");
     }
 
     @Test
     void aSeedIsOneHistory() {
-        assertThat(run(1)).hasToString(run(1).toString());
+        assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }
 
     @LongTier
@@ -64,30 +56,7 @@ class ShareSimulationTest {
             a failed dead letter is dropped;    deadletter.DeadLetterWriter; return 0;                                  return letters.size()
             a truncated log keeps its state;    SharePartitionLoader;        epochEnd < 0 ? view.endOffset() : epochEnd; Long.MAX_VALUE
             """)
-    @SuppressWarnings("unchecked") // The mutant is a ShareSimulation.
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
-        LongFunction<@Nullable String> mutant = new Mutant(
-                        "io.rowlock.broker", new Change("share." + className, from, to))
-                .create(ShareSimulation.class, LongFunction.class);
-        long seed = 0;
-        String failure = mutant.apply(seed);
-        while (failure == null && seed < PLANTED_SEEDS_MAX) {
-            failure = mutant.apply(++seed);
-        }
-
-        System.out.println(bug + ": seed " + seed + ": " + failure);
-        assertThat(failure).contains("rule 12");
-        assertThat(new ShareSimulation().apply(seed))
-                .as("the same seed without the bug")
-                .isNull();
-    }
-
-    private static EventCounts run(long seed) {
-        try {
-            return ShareSimulation.run(seed);
-        } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
-                    "Repeat it with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
-        }
+        simulation.assertFinds(bug, new Change("share." + className, from, to), 12);
     }
 }

@@ -1,0 +1,63 @@
+package io.rowlock.broker.simulation;
+
+import java.util.function.LongFunction;
+import io.rowlock.testkit.Mutant;
+import org.jspecify.annotations.Nullable;
+import static org.assertj.core.api.Assertions.assertThat;
+import io.rowlock.testkit.Mutant.Change;
+
+/** A simulation that a seed determines. As a function it returns the failure of a seed, or null, also inside a mutant. */
+public abstract class SeededSimulation implements LongFunction<@Nullable String> {
+    private static final int PLANTED_SEEDS_MAX = 200;
+
+    /** Throws the first violation. */
+    abstract EventCounts run(long seed);
+
+    @Override
+    public final @Nullable String apply(long seed) {
+        try {
+            run(seed);
+            return null;
+        } catch (RuntimeException | AssertionError e) {
+            return e.toString();
+        }
+    }
+
+    /**
+     * Runs the seeds, and checks that these events occurred. {@code rowlock.simulation.seeds} overrides the number of seeds, and
+     * {@code rowlock.simulation.seed} sets the first.
+     */
+    final void assertPasses(int seeds, String... expectedEvents) throws InterruptedException {
+        int count = Integer.getInteger("rowlock.simulation.seeds", seeds);
+        EventCounts events = new SeedRunner(this::runNamingSeed).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
+
+        System.out.println(getClass().getSimpleName() + ": " + events);
+        if (count >= seeds) {
+            assertThat(expectedEvents).allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
+        }
+    }
+
+    private EventCounts runNamingSeed(long seed) {
+        try {
+            return run(seed);
+        } catch (RuntimeException | AssertionError e) {
+            throw new AssertionError(
+                    "Repeat it with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
+        }
+    }
+
+    /** Checks that some seed violates the rule with a bug planted in the broker, and passes without it. */
+    @SuppressWarnings("unchecked") // The mutant is a SeededSimulation.
+    final void assertFinds(String bug, Change change, int rule) throws Exception {
+        LongFunction<@Nullable String> mutant = new Mutant("io.rowlock.broker", change).create(getClass(), LongFunction.class);
+        long seed = 0;
+        String failure = mutant.apply(seed);
+        while (failure == null && seed < PLANTED_SEEDS_MAX) {
+            failure = mutant.apply(++seed);
+        }
+
+        System.out.println(bug + ": seed " + seed + ": " + failure);
+        assertThat(failure).contains("rule " + rule);
+        assertThat(apply(seed)).as("the same seed without the bug").isNull();
+    }
+}
