@@ -66,7 +66,7 @@ final class ShareMember implements AutoCloseable {
     }
 
     private static List<Byte> ids(Type... types) {
-        return Stream.of(types).map(type -> (byte) type.ordinal()).toList();
+        return Stream.of(types).map(Type::id).toList();
     }
 
     ShareFetchResponse send(ShareFetchRequest request) throws IOException {

@@ -1,12 +1,14 @@
 package io.rowlock.broker.share;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import io.rowlock.protocol.ErrorCode;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class StoreRoundsTest {
     private static final long SECOND = 1_000_000_000;
 

@@ -4,8 +4,6 @@ import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Simulates a cluster that relays outboxes under all faults. */
 public final class OutboxSimulation extends SeededSimulation {

@@ -2,15 +2,11 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.Tier;
-import java.util.List;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,15 +27,16 @@ class OutboxSimulationTest {
     @Test
     @BothTiers
     void everyCommittedRowAppearsOnceAndInOrder() throws InterruptedException {
-        simulation.assertPasses(SEEDS, 
-                            "rows delivered",
-                            "rows held",
-                            "outbox takeovers",
-                            "stored batches resumed",
-                            "batches cancelled",
-                            "relay writes fenced",
-                            "failovers that lost relay writes",
-                            "transactions rolled back");
+        simulation.assertPasses(
+                SEEDS,
+                "rows delivered",
+                "rows held",
+                "outbox takeovers",
+                "stored batches resumed",
+                "batches cancelled",
+                "relay writes fenced",
+                "failovers that lost relay writes",
+                "transactions rolled back");
     }
 
     @Test

@@ -1,10 +1,11 @@
 package io.rowlock.broker.simulation;
 
-import java.util.function.LongFunction;
-import io.rowlock.testkit.Mutant;
-import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** A simulation that a seed determines. As a function it returns the failure of a seed, or null, also inside a mutant. */
 public abstract class SeededSimulation implements LongFunction<@Nullable String> {
@@ -29,11 +30,13 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
      */
     final void assertPasses(int seeds, String... expectedEvents) throws InterruptedException {
         int count = Integer.getInteger("rowlock.simulation.seeds", seeds);
-        EventCounts events = new SeedRunner(this::runNamingSeed).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
+        EventCounts events =
+                new SeedRunner(this::runNamingSeed).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
 
         System.out.println(getClass().getSimpleName() + ": " + events);
         if (count >= seeds) {
-            assertThat(expectedEvents).allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
+            assertThat(expectedEvents)
+                    .allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
         }
     }
 
@@ -49,7 +52,8 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
     /** Checks that some seed violates the rule with a bug planted in the broker, and passes without it. */
     @SuppressWarnings("unchecked") // The mutant is a SeededSimulation.
     final void assertFinds(String bug, Change change, int rule) throws Exception {
-        LongFunction<@Nullable String> mutant = new Mutant("io.rowlock.broker", change).create(getClass(), LongFunction.class);
+        LongFunction<@Nullable String> mutant =
+                new Mutant("io.rowlock.broker", change).create(getClass(), LongFunction.class);
         long seed = 0;
         String failure = mutant.apply(seed);
         while (failure == null && seed < PLANTED_SEEDS_MAX) {

@@ -4,8 +4,6 @@ import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Simulates a share group under faults. */
 public final class ShareSimulation extends SeededSimulation {

@@ -2,15 +2,11 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.Tier;
-import java.util.List;
-import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,14 +27,15 @@ class ShareSimulationTest {
     @Test
     @BothTiers
     void everyRecordIsDeliveredAndNoneAfterItsAcknowledgement() throws InterruptedException {
-        simulation.assertPasses(SEEDS, 
-                            "acknowledgements confirmed",
-                            "redeliveries",
-                            "dead letters",
-                            "share sessions lost",
-                            "acknowledgement: NOT_LEADER_OR_FOLLOWER",
-                            "outages of the store",
-                            "replies lost after the commit");
+        simulation.assertPasses(
+                SEEDS,
+                "acknowledgements confirmed",
+                "redeliveries",
+                "dead letters",
+                "share sessions lost",
+                "acknowledgement: NOT_LEADER_OR_FOLLOWER",
+                "outages of the store",
+                "replies lost after the commit");
     }
 
     @Test

@@ -1,25 +1,27 @@
 package io.rowlock.broker.simulation;
 
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
-import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.BeforeEach;
-import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.rowlock.testkit.QuietLog;
-import io.rowlock.net.peer.ReceivedRecords;
-import io.rowlock.protocol.message.ShareFetchRequest;
-import io.rowlock.protocol.message.ShareFetchResponse;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.broker.group.store.SharePartitionKey;
 import io.rowlock.broker.group.store.ShareState;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.net.peer.ReceivedRecords;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ShareFetchRequest;
+import io.rowlock.protocol.message.ShareFetchResponse;
+import io.rowlock.testkit.QuietLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Store outages and idle sessions on one simulated node, which allows a single share session. */
 class ShareTimeoutsTest {
     private final QuietLog quiet = new QuietLog("io.rowlock");

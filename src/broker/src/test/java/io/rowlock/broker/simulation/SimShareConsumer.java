@@ -63,7 +63,7 @@ final class SimShareConsumer {
             batches.add(new AcknowledgementBatch()
                     .setFirstOffset(offset)
                     .setLastOffset(offset)
-                    .setAcknowledgeTypes(List.of((byte) decision.type().ordinal())));
+                    .setAcknowledgeTypes(List.of(decision.type().id())));
         });
         ShareFetchRequest request = new ShareFetchRequest()
                 .setGroupId(ShareWorkload.GROUP)

@@ -16,7 +16,7 @@ record AcknowledgementBatch(long firstOffset, long lastOffset, List<Byte> types)
 
     /** Returns a partition's acknowledgements as runs of one type, or null if a batch is invalid. */
     static @Nullable List<Acknowledgement> parse(List<AcknowledgementBatch> batches, boolean renewAllowed) {
-        int highestId = (renewAllowed ? Type.RENEW : Type.REJECT).ordinal();
+        int highestId = (renewAllowed ? Type.RENEW : Type.REJECT).id();
         List<Acknowledgement> parsed = new ArrayList<>();
         long previousLast = -1;
         for (AcknowledgementBatch batch : batches) {

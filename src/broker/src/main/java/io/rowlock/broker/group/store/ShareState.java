@@ -16,19 +16,25 @@ public record ShareState(long startOffset, int logEpoch, List<Range> ranges) {
 
     /** The state of a record. */
     public enum RecordState {
-        AVAILABLE,
+        AVAILABLE(0),
         /** Locked by a member. It is never stored. */
-        ACQUIRED,
-        ACKNOWLEDGED,
+        ACQUIRED(1),
+        ACKNOWLEDGED(2),
         /** Waits for its dead letter. */
-        ARCHIVING,
-        ARCHIVED;
+        ARCHIVING(3),
+        ARCHIVED(4);
 
         private static final RecordState[] BY_ID = values();
 
+        private final int id;
+
+        RecordState(int id) {
+            this.id = id;
+        }
+
         /** The stored value, which is also Kafka's. */
         public int id() {
-            return ordinal();
+            return id;
         }
 
         public static RecordState of(int id) {

@@ -1,15 +1,17 @@
 package io.rowlock.broker.share.deadletter;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.broker.share.records.DeadLetter;
 import io.rowlock.protocol.record.InvalidRecordsException;
-import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
-import org.junit.jupiter.api.Test;
 import java.util.UUID;
-import io.netty.buffer.Unpooled;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+
 class DeadLetterBatchTest {
     private static final int MAX_BYTES = 2_000;
     private static final DeadLetter LETTER = new DeadLetter(7, 5, false);
