@@ -4,6 +4,7 @@ import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.offsets.ListOffsetsHandler;
 import io.rowlock.broker.api.transaction.TransactionApis;
 import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.CoordinatorSettings;
@@ -104,11 +105,12 @@ final class Coordinators {
 
     /** Completes when the groups and transactional ids of this node's slots are loaded. */
     CompletionStage<Void> start(LongSupplier brokerEpoch, BooleanSupplier mayFence, BooleanSupplier mayBeFenced) {
-        CompletionStage<Void> loaded = groups.start(
-                new MetadataCoordinatorCluster(nodeId, metadata::image, brokerEpoch, mayFence, mayBeFenced));
+        CompletionStage<Void> loaded = groups.start(new MetadataCoordinatorCluster(
+                nodeId, metadata::image, metadata.hints(), brokerEpoch, mayFence, mayBeFenced));
         metadata.addListener((previous, next, delta) -> {
             transactions.repair().onChange(previous, next);
-            if (!delta.nodes().isEmpty()) {
+            if (!delta.nodes().isEmpty()
+                    || !FeatureLevels.finalizedIn(previous).equals(FeatureLevels.finalizedIn(next))) {
                 groups.onNodesChanged();
             }
             if (SubscribedTopics.haveChanged(previous, delta)) {

@@ -47,7 +47,14 @@ final class ElectionTasks {
                 ports.clock(),
                 ports.scheduler());
         elections = new FailureDetector(
-                membership, store, metadata::image, silentPeers, ports.clock(), ports.scheduler(), ports.random());
+                membership,
+                store,
+                metadata::image,
+                metadata.hints(),
+                silentPeers,
+                ports.clock(),
+                ports.scheduler(),
+                ports.random());
         preferredLeaders = new PreferredLeaderElections(
                 membership, store, metadata::image, settings, ports.clock(), ports.scheduler(), ports.random());
         uncleanElections =

@@ -43,6 +43,7 @@ final class OutboxServices {
         return new RelayEnvironment(
                 config.nodeId(),
                 metadata::image,
+                metadata.hints(),
                 () -> StoreCalls.call(() -> store.changesSince(metadata.image().version()))
                         .thenCompose(delta -> metadata.awaitVersion(delta.version())),
                 new PartitionConfigMapper(liveSettings, config.durability())::partitionSettings,

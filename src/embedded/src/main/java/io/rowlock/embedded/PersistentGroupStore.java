@@ -126,6 +126,11 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
     }
 
     @Override
+    public CompletionStage<Void> splitSlots(int count) {
+        return memory.splitSlots(count);
+    }
+
+    @Override
     public CompletionStage<List<SlotHolder>> slotHolders() {
         return memory.slotHolders();
     }

@@ -12,6 +12,8 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.group.store.StoredText;
 import io.rowlock.net.VertxInternals;
 
 /** The architecture rules, checked on every class that runs in a node. */
@@ -71,6 +73,16 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..", "kafka..")
             .because("internal packages of kafka-clients move between releases, and users bring versions of their own");
+
+    @ArchTest
+    static final ArchRule noCodeAssumes64Slots = noClasses()
+            .that()
+            .doNotBelongToAnyOf(GroupSlots.class, StoredText.class)
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "the target is GroupSlots.of(String)",
+                    access -> access.getTarget().getFullName().endsWith(".GroupSlots.of(java.lang.String)")))
+            .because("slots split in large clusters: use the shard's slotOf(id), or GroupSlots.of(id, held.keySet())");
 
     @ArchTest
     static final ArchRule onlyTheAdapterUsesVertxInternals = noClasses()

@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
@@ -34,7 +35,13 @@ public final class MetadataCache {
     /** Multiplies the poll interval while notifications work, because a poll then only covers a lost one. */
     static final int POLL_BACKOFF_WHILE_NOTIFIED = 20;
 
+    /** Notifications cause one poll per pause. The pause grows by this step for every {@value #NODES_PER_STEP} nodes. */
+    static final Duration NOTIFICATION_PAUSE_STEP = Duration.ofMillis(32);
+
+    static final int NODES_PER_STEP = 16;
+
     private final MetadataStore store;
+    private final PollHints hints;
     private final Scheduler scheduler;
     private final Duration pollInterval;
     private final OutageLogger outage;
@@ -43,6 +50,8 @@ public final class MetadataCache {
     /** Counts the poll in flight and those requested since. The caller that raises it from 0 queries the store. */
     private final AtomicInteger pendingPolls = new AtomicInteger();
 
+    /** Counts the notification that began the current pause, and those received since. */
+    private final AtomicInteger pacedNotifications = new AtomicInteger();
     /** Held while listeners run, so that a new listener receives each change exactly once. */
     private final Object publishLock = new Object();
 
@@ -60,6 +69,7 @@ public final class MetadataCache {
     /** @param pollInterval the time between polls while notifications are inactive */
     public MetadataCache(MetadataStore store, Clock clock, Scheduler scheduler, Duration pollInterval) {
         this.store = store;
+        this.hints = store.pollHints();
         this.scheduler = scheduler;
         this.pollInterval = pollInterval;
         this.outage = new OutageLogger(clock, LOG, "Reading the metadata store");
@@ -74,6 +84,11 @@ public final class MetadataCache {
     /** Stops polling. The last image stays available. */
     public void close() {
         closed = true;
+    }
+
+    /** The hints for all tasks of this node that poll the store. */
+    public PollHints hints() {
+        return hints;
     }
 
     /** The newest image; {@link MetadataImage#EMPTY} before the first response. */
@@ -116,12 +131,31 @@ public final class MetadataCache {
     }
 
     /**
-     * Sets whether {@link #refresh} is called for every change by any node, which allows rare polls. A switch polls at
+     * Like {@link #refresh}, but a large cluster also pauses between the polls of a burst, because a change by
+     * each of n nodes would cause n * n polls.
+     */
+    public void onNotification() {
+        int steps = image.nodes().size() / NODES_PER_STEP;
+        if (steps == 0) {
+            poll();
+        } else if (pacedNotifications.getAndIncrement() == 0) {
+            scheduler.schedule(NOTIFICATION_PAUSE_STEP.multipliedBy(steps), () -> {
+                if (pacedNotifications.getAndSet(0) > 1) {
+                    onNotification();
+                }
+            });
+            poll();
+        }
+    }
+
+    /**
+     * Sets whether {@link #onNotification} is called for every change by any node, which allows rare polls. A switch polls at
      * once, for changes that were missed. Call after {@link #start}, from one thread at a time.
      */
     public void setNotificationsActive(boolean active) {
         if (notificationsActive != active) {
             notificationsActive = active;
+            hints.setNotificationsActive(active);
             tick();
         }
     }
@@ -138,8 +172,12 @@ public final class MetadataCache {
         Duration period =
                 notificationsActive && !failing ? pollInterval.multipliedBy(POLL_BACKOFF_WHILE_NOTIFIED) : pollInterval;
         scheduler.scheduleAligned(period, () -> {
-            if (generation == timerGeneration.get()) {
-                tick();
+            if (generation != timerGeneration.get() || closed) {
+                return;
+            }
+            setTimer();
+            if (failing || hints.mayDifferFrom(image.version())) {
+                poll();
             }
         });
     }

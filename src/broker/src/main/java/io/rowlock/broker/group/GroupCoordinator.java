@@ -128,7 +128,11 @@ public final class GroupCoordinator {
     }
 
     private GroupShard shard(int slot) {
-        return shards.get(slot % shards.size());
+        return shards.get(GroupSlots.shardOf(slot, shards.size()));
+    }
+
+    private int slotOf(String groupId) {
+        return shards.get(GroupSlots.shardOf(groupId, shards.size())).slotOf(groupId);
     }
 
     /**
@@ -183,7 +187,7 @@ public final class GroupCoordinator {
      * while the slot's holder is not known yet.
      */
     public int coordinatorNodeId(String groupId) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         CoordinatorCluster nodes = cluster;
         if (!stopping && shard(slot).state(slot) != SlotState.NOT_HELD) {
             return nodeId;
@@ -192,7 +196,7 @@ public final class GroupCoordinator {
         if (holders.isEmpty() || nodes == null) {
             return SlotHolder.NO_NODE;
         }
-        SlotHolder holder = holders.get(slot);
+        SlotHolder holder = holders.get(GroupSlots.of(groupId, holders.size()) % holders.size());
         boolean gone = holder.nodeId() == nodeId || nodes.hasLeft(holder.nodeId(), holder.brokerEpoch());
         return gone ? SlotHolder.NO_NODE : holder.nodeId();
     }
@@ -241,14 +245,14 @@ public final class GroupCoordinator {
             GroupEvent<G> event,
             boolean immediately,
             Consumer<GroupException> onError) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.onGroup(groupId, slot, resolver, event, immediately, onError), host);
     }
 
     /** Describes the persisted state of a group. Fails with GROUP_ID_NOT_FOUND or a coordinator error. */
     public void describe(String groupId, Executor host, Consumer<DescribeGroupResult> callback) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.describe(groupId, slot, callback), host);
     }
@@ -317,7 +321,7 @@ public final class GroupCoordinator {
             List<OffsetCommit> offsets,
             Executor host,
             Consumer<OffsetCommitResult> callback) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.commit(groupId, slot, claim, offsets, callback), host);
     }
@@ -332,7 +336,7 @@ public final class GroupCoordinator {
             TransactionalOffsets offsets,
             Executor host,
             Consumer<OffsetCommitResult> callback) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.commitInTransaction(groupId, slot, claim, offsets, callback), host);
     }
@@ -340,7 +344,7 @@ public final class GroupCoordinator {
     /** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */
     public void fetch(
             CommittedOffsetQuery query, MemberClaim claim, Executor host, Consumer<OffsetFetchResult> callback) {
-        int slot = GroupSlots.of(query.groupId());
+        int slot = slotOf(query.groupId());
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.fetch(query, claim, slot, callback), host);
     }
@@ -348,7 +352,7 @@ public final class GroupCoordinator {
     /** Deletes committed offsets, except those of topics that the group's members subscribe to. */
     public void deleteOffsets(
             String groupId, List<TopicOffsetKeys> topics, Executor host, Consumer<OffsetDeleteResult> callback) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.deleteOffsets(groupId, slot, topics, callback), host);
     }
@@ -357,14 +361,14 @@ public final class GroupCoordinator {
      * Deletes a group and its offsets. The result is NONE, GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP or a coordinator error.
      */
     public void deleteGroup(String groupId, Executor host, Consumer<ErrorCode> callback) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.deleteGroup(groupId, slot, callback), host);
     }
 
     /** Queues a request's operation behind the group's earlier ones. {@code onError} receives a rejection before that. */
     void submit(String groupId, Executor host, ShardRequests.Request request, Consumer<ErrorCode> onError) {
-        int slot = GroupSlots.of(groupId);
+        int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.submit(groupId, slot, request, onError), host);
     }

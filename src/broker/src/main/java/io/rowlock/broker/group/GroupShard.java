@@ -211,7 +211,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
             return;
         }
         try {
-            offsets.submit(request);
+            offsets.submit(slot, request);
         } catch (GroupException e) {
             onError.accept(e.error());
         }

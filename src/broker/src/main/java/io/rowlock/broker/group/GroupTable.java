@@ -8,7 +8,6 @@ import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.model.GroupResolver;
 import io.rowlock.broker.group.queue.OperationQueue;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.group.store.StoredGroup;
@@ -184,7 +183,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
         Effects effects = successor == null ? ofEvent : convert(entry, successor, ofEvent, now);
         GroupWriteOperation write = entry.pendingWrite();
         if (effects.write() && (write == null || write.isSent())) {
-            write = new GroupWriteOperation(entry, GroupSlots.of(entry.groupId()), this);
+            write = new GroupWriteOperation(entry, queue.slotOf(entry.groupId()), this);
             entry.pendingWrite(write);
             await(write, effects.responses());
             queue.add(write);
@@ -305,7 +304,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
     void unload(Set<Integer> slots, ErrorCode error) {
         long now = now();
         for (GroupEntry entry : List.copyOf(groups.values())) {
-            if (slots.contains(GroupSlots.of(entry.groupId()))) {
+            if (slots.contains(queue.slotOf(entry.groupId()))) {
                 drop(entry);
                 DeferredResponse.sendAll(entry.group().unload(error).responses(), now);
             }

@@ -1,7 +1,6 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.group.queue.OperationQueue;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.protocol.ErrorCode;
 import java.util.HashSet;
@@ -40,7 +39,7 @@ final class GroupsPendingReload {
 
     /** Queues a reload. Requests are rejected until it completes, unless the group was re-created meanwhile. */
     void add(String groupId) {
-        int slot = GroupSlots.of(groupId);
+        int slot = queue.slotOf(groupId);
         if (!served.test(slot)) {
             pending.remove(groupId);
             return;
@@ -53,7 +52,7 @@ final class GroupsPendingReload {
 
     /** Restores a group whose persisted state did not change, unless it was re-created meanwhile. */
     void restoreUnchanged(StoredGroup before) {
-        if (served.test(GroupSlots.of(before.groupId())) && groups.find(before.groupId()) == null) {
+        if (served.test(queue.slotOf(before.groupId())) && groups.find(before.groupId()) == null) {
             restore(before);
         }
     }

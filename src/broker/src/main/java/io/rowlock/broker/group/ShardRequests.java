@@ -38,7 +38,7 @@ final class ShardRequests {
     @FunctionalInterface
     interface Request {
         /** @throws GroupException to reject the request */
-        StoreOperation prepare(GroupTable groups, long deadlineNanos);
+        StoreOperation prepare(GroupTable groups, int slot, long deadlineNanos);
     }
 
     private final OwnerExecutor owner;
@@ -217,8 +217,8 @@ final class ShardRequests {
         };
     }
 
-    void submit(Request request) {
-        offer(request.prepare(groups, deadline()));
+    void submit(int slot, Request request) {
+        offer(request.prepare(groups, slot, deadline()));
     }
 
     private long deadline() {

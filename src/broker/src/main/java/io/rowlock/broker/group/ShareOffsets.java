@@ -34,7 +34,7 @@ public final class ShareOffsets {
         coordinator.submit(
                 groupId,
                 host,
-                (groups, deadline) -> new ShareStateReadOperation(groupId, deadline, callback),
+                (groups, slot, deadline) -> new ShareStateReadOperation(groupId, slot, deadline, callback),
                 error -> callback.accept(ShareStateResult.failure(error)));
     }
 
@@ -44,9 +44,9 @@ public final class ShareOffsets {
         coordinator.submit(
                 groupId,
                 host,
-                (groups, deadline) -> {
+                (groups, slot, deadline) -> {
                     prepareChange(groups, groupId, true);
-                    return new ShareStateResetOperation(groupId, deadline, startOffsets, callback);
+                    return new ShareStateResetOperation(groupId, slot, deadline, startOffsets, callback);
                 },
                 callback);
     }
@@ -56,9 +56,9 @@ public final class ShareOffsets {
         coordinator.submit(
                 groupId,
                 host,
-                (groups, deadline) -> {
+                (groups, slot, deadline) -> {
                     prepareChange(groups, groupId, false);
-                    return new ShareStateDeleteOperation(groupId, deadline, topicIds, callback);
+                    return new ShareStateDeleteOperation(groupId, slot, deadline, topicIds, callback);
                 },
                 error -> callback.accept(ShareStateResult.failure(error)));
     }

@@ -2,6 +2,7 @@ package io.rowlock.broker.outbox;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -118,7 +119,20 @@ public final class OutboxRelay {
                 : current.finish().thenApply(released -> CLAIM_INTERVAL);
     }
 
+    /** Whether the latest lease renewal showed that another active node serves this source. */
+    private boolean isServedElsewhere() {
+        NodeInfo relay = environment.image().get().node(environment.hints().relayNode());
+        return name.equals(OutboxSource.CLUSTER)
+                && relay != null
+                && relay.id() != environment.nodeId()
+                && relay.isActive();
+    }
+
     private CompletionStage<Duration> claim() {
+        if (isServedElsewhere()) {
+            succeeded();
+            return CompletableFuture.completedFuture(CLAIM_INTERVAL);
+        }
         // The token must not overflow when writes increment it.
         long token = environment.random().nextLong() >>> 2;
         return source.claim(environment.image().get().clusterId(), environment.nodeId(), token, SourceLease.DURATION)

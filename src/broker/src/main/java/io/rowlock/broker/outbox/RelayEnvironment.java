@@ -3,6 +3,7 @@ package io.rowlock.broker.outbox;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.security.acl.Authorizer;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 public record RelayEnvironment(
         int nodeId,
         Supplier<MetadataImage> image,
+        PollHints hints,
         Supplier<CompletionStage<Void>> refresh,
         Function<TopicInfo, PartitionSettings> settings,
         Authorizer authorizer,

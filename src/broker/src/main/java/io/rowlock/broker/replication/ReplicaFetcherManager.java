@@ -1,5 +1,6 @@
 package io.rowlock.broker.replication;
 
+import io.rowlock.broker.cluster.election.WatchedPeers;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;

@@ -168,6 +168,6 @@ public final class TransactionCoordinator {
     }
 
     private TransactionShard shardOf(String transactionalId) {
-        return shards.get(GroupSlots.of(transactionalId) % shards.size());
+        return shards.get(GroupSlots.shardOf(transactionalId, shards.size()));
     }
 }

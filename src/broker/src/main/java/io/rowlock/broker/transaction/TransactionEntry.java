@@ -1,7 +1,6 @@
 package io.rowlock.broker.transaction;
 
 import io.rowlock.broker.cluster.store.StoreCalls;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.transaction.peer.MarkerSender;
 import io.rowlock.broker.transaction.state.TransactionCommand;
@@ -58,10 +57,10 @@ final class TransactionEntry {
 
     MarkerSender.@Nullable Delivery markers;
 
-    TransactionEntry(TransactionSnapshot current, long nowNanos) {
+    TransactionEntry(TransactionSnapshot current, int slot, long nowNanos) {
         this.retryWriteNanos = nowNanos;
         this.id = current.transactionalId();
-        this.slot = GroupSlots.of(id);
+        this.slot = slot;
         this.current = current;
     }
 

@@ -4,7 +4,6 @@ import io.rowlock.broker.config.TransactionSettings;
 import io.rowlock.broker.group.queue.OperationQueue;
 import io.rowlock.broker.group.slot.CoordinatorShard;
 import io.rowlock.broker.group.slot.SlotManager;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.transaction.peer.MarkerSender;
@@ -60,7 +59,7 @@ final class TransactionShard extends CoordinatorShard<TransactionSnapshot> {
     ErrorCode checkAvailable(String transactionalId) {
         return stopped
                 ? ErrorCode.NOT_COORDINATOR
-                : slots.state(GroupSlots.of(transactionalId)).error();
+                : slots.state(slotOf(transactionalId)).error();
     }
 
     /** Returns the error for a listing, or NONE if it would be complete. */

@@ -2,7 +2,6 @@ package io.rowlock.broker.transaction;
 
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.queue.OperationQueue;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
@@ -95,7 +94,7 @@ final class TransactionTable {
         }
         TransactionEntry entry = entries.get(id);
         TransactionSnapshot before = entry == null ? null : entry.current;
-        long slotEpoch = slotEpoch(GroupSlots.of(id));
+        long slotEpoch = slotEpoch(shard.slotOf(id));
         Transition transition = new TransactionMachine(
                         shared.settings(), shared.clock().wallMillis(), slotEpoch, newProducerId)
                 .apply(id, before, request.command());
@@ -135,7 +134,7 @@ final class TransactionTable {
     }
 
     private TransactionEntry add(TransactionSnapshot state) {
-        TransactionEntry entry = new TransactionEntry(state, now());
+        TransactionEntry entry = new TransactionEntry(state, shard.slotOf(state.transactionalId()), now());
         entries.put(entry.id, entry);
         shared.quota().record(null, state);
         return entry;

@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.FaultyStore;
 import io.rowlock.broker.cluster.store.ForwardingStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class MetadataCacheTest {
@@ -39,6 +41,36 @@ class MetadataCacheTest {
 
     private void create(String name) {
         Wait.result(cluster.createTopics(List.of(topic(name, List.of(List.of(1))))));
+    }
+
+    @Test
+    void pollsOnlyIfTheRenewalShowsAnotherVersion() {
+        long version = register();
+        metadata.start();
+        metadata.setNotificationsActive(true);
+        Duration period = POLL.multipliedBy(MetadataCache.POLL_BACKOFF_WHILE_NOTIFIED);
+
+        metadata.hints().onRenewal(new PollHints.Renewal(version, false, PollHints.NONE));
+        assertThat(requestsWhile(() -> time.advance(period.multipliedBy(10)))).isZero();
+        metadata.hints().onRenewal(new PollHints.Renewal(version + 1, false, PollHints.NONE));
+        assertThat(requestsWhile(() -> time.advance(period))).isEqualTo(1);
+        metadata.hints().onRenewal(null);
+        assertThat(requestsWhile(() -> time.advance(period))).isEqualTo(1);
+    }
+
+    @Test
+    void aLargeClusterMergesABurstOfNotifications() {
+        for (int id = 1; id <= MetadataCache.NODES_PER_STEP; id++) {
+            Wait.result(cluster.register(node(id, new UUID(id, id))));
+        }
+        metadata.start();
+        metadata.setNotificationsActive(true);
+
+        assertThat(requestsWhile(() -> IntStream.range(0, 50).forEach(i -> metadata.onNotification())))
+                .isEqualTo(1);
+        assertThat(requestsWhile(() -> time.advance(MetadataCache.NOTIFICATION_PAUSE_STEP.multipliedBy(5))))
+                .isEqualTo(1);
+        assertThat(requestsWhile(metadata::onNotification)).isEqualTo(1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
@@ -92,6 +93,10 @@ final class CoordinatorFixture {
     final SimScheduler scheduler;
     /** Whether the node may take slots from nodes with an expired lease. */
     boolean mayFence = true;
+
+    boolean maySplit;
+
+    final PollHints hints = new PollHints();
     /** Whether the node is isolated from the store. */
     boolean isolated;
 
@@ -520,6 +525,16 @@ final class CoordinatorFixture {
 
     /** This node's view of the cluster. Nodes that a test registers separately are not coordinators. */
     private final class Known implements CoordinatorCluster {
+
+        @Override
+        public boolean maySplitSlots() {
+            return maySplit;
+        }
+
+        @Override
+        public boolean slotsMayHaveChanged() {
+            return hints.takeSlotChange();
+        }
 
         @Override
         public long brokerEpoch() {

@@ -379,7 +379,7 @@ final class CoordinatorSimulation {
         List<Integer> holders = any.holders();
         Map<Integer, Integer> shares = new HashMap<>();
         holders.forEach(holder -> shares.merge(holder, 1, Integer::sum));
-        if (!shares.equals(SlotBalancer.quotas(Set.of(1, 2, 3)))) {
+        if (!shares.equals(SlotBalancer.quotas(Set.of(1, 2, 3), GroupSlots.COUNT))) {
             throw new AssertionError("Slots are spread as " + shares);
         }
         for (CoordinatorFixture node : nodes) {

@@ -172,6 +172,11 @@ final class FaultyGroupStore implements GroupStore {
     }
 
     @Override
+    public CompletionStage<Void> splitSlots(int count) {
+        return through(control, "split", () -> store.splitSlots(count));
+    }
+
+    @Override
     public CompletionStage<List<SlotHolder>> slotHolders() {
         return through(control, "look", store::slotHolders);
     }

@@ -27,6 +27,11 @@ import java.util.function.Supplier;
 record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores restores) implements GroupStore {
 
     @Override
+    public CompletionStage<Void> splitSlots(int count) {
+        return line.call(() -> store.splitSlots(count));
+    }
+
+    @Override
     public CompletionStage<List<SlotHolder>> slotHolders() {
         return line.call(store::slotHolders);
     }

@@ -7,13 +7,13 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** Logs changes of the node's lease and registration. Stops the node if another process takes its id. */
-final class MembershipLogger implements Membership.Listener {
+public final class MembershipLogger implements Membership.Listener {
 
     private static final System.Logger LOG = System.getLogger(MembershipLogger.class.getName());
 
     private final int nodeId;
 
-    MembershipLogger(int nodeId) {
+    public MembershipLogger(int nodeId) {
         this.nodeId = nodeId;
     }
 

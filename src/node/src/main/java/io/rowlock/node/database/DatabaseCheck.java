@@ -12,7 +12,7 @@ import java.util.Set;
 /** Checks at startup that every datasource connects, and that the server, database and role suit Rowlock. Writes nothing. */
 public final class DatabaseCheck {
 
-    private static final int CONNECTIONS_PER_NODE = 12;
+    private static final int CONNECTIONS_PER_NODE = Pool.values().length * Pool.SIZE;
 
     /** Reads the catalog, which needs no privilege on the schema. */
     private static final String TABLES =
@@ -69,6 +69,10 @@ public final class DatabaseCheck {
                         checkEncoding(connection, warnings);
                         checkServer(connection, warnings);
                     }
+                }
+                if (pool != Pool.METADATA) {
+                    // The migration follows, and needs 3 connections of its own.
+                    source.flush(AgroalDataSource.FlushMode.IDLE);
                 }
             } catch (SQLException e) {
                 throw DatabaseProblem.of(e).on(pool);

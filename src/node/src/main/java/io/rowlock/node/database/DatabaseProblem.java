@@ -60,7 +60,7 @@ public final class DatabaseProblem extends Exception {
             return new DatabaseProblem(reason, advice, false, failure);
         }
         if (state.startsWith("53") || reason.contains("no more connections allowed")) {
-            advice = "Free the resource that the server names. Each node needs up to 12 connections.";
+            advice = "Free the resource that the server names. Each node needs up to 4 connections.";
         } else if (causes.stream().anyMatch(UnknownHostException.class::isInstance)) {
             reason = "The host name cannot be resolved (" + firstLine(causes.get(causes.size() - 1)) + ").";
             advice = "Correct it in quarkus.datasource.jdbc.url.";

@@ -30,7 +30,7 @@ public final class Failover {
     // Guarded by this.
     private long nextLogNanos = clock.monotonicNanos();
 
-    Failover(Pools pools) {
+    public Failover(Pools pools) {
         this.pools = pools;
     }
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The node's four datasources, with their default timeouts. */
-enum Pool {
+public enum Pool {
 
     /** The default datasource. A node that hangs inside a transaction must not block the metadata changes of other nodes. */
     METADATA(5, 12, Map.of("statement_timeout", "10s")),
@@ -27,6 +27,9 @@ enum Pool {
 
     /** The LISTEN connection. */
     ANNOUNCEMENTS(2, 3, Map.of("statement_timeout", "2s"));
+
+    /** The default number of connections of each datasource. */
+    static final int SIZE = 1;
 
     private final int loginSeconds;
     private final int socketSeconds;
@@ -55,8 +58,14 @@ enum Pool {
         return key("jdbc.additional-jdbc-properties." + property);
     }
 
+    /** Threads share the metadata and coordinator connections. Waiting for another thread's statement is not an outage. */
     Duration acquisitionTimeout() {
-        return Duration.ofSeconds(loginSeconds);
+        return Duration.ofSeconds(this == METADATA || this == COORDINATOR ? socketSeconds : loginSeconds);
+    }
+
+    /** Zero retains an idle connection. An election must not wait for all nodes to connect. */
+    Duration idleRemovalInterval() {
+        return this == COORDINATOR ? Duration.ofSeconds(10) : Duration.ZERO;
     }
 
     Map<String, String> driverDefaults() {

@@ -85,6 +85,13 @@ class PoolConfigurer extends PostgreSQLAgroalConnectionConfigurer {
         if (!isSet(pool, "jdbc.acquisition-timeout")) {
             poolConfig.acquisitionTimeout(pool.acquisitionTimeout());
         }
+        if (!isSet(pool, "jdbc.idle-removal-interval")) {
+            poolConfig.reapTimeout(pool.idleRemovalInterval());
+        }
+        if (!isSet(pool, "jdbc.max-size") && pool != Pool.ANNOUNCEMENTS) {
+            int minSize = config.getValue(pool.key("jdbc.min-size"), Integer.class);
+            poolConfig.maxSize(Math.max(Pool.SIZE, minSize));
+        }
         Duration loginTimeout = own.loginTimeout();
         if (pool != Pool.METADATA) {
             AgroalConnectionPoolConfiguration shared =
@@ -125,7 +132,7 @@ class PoolConfigurer extends PostgreSQLAgroalConnectionConfigurer {
         }
     }
 
-    /** Pool sizes are not inherited: they match the number of threads that use each pool. */
+    /** Pool sizes are not inherited, because each pool has its own load. */
     private void inheritPoolSettings(
             Pool pool, AgroalConnectionPoolConfiguration shared, AgroalConnectionPoolConfigurationSupplier target) {
         Map<String, Runnable> settings = Map.of(

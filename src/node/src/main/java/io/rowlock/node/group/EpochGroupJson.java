@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,11 +39,11 @@ final class EpochGroupJson {
 
     private EpochGroupJson() {}
 
-    static JsonObject encode(EpochGroupWrite write) {
+    static JsonObject encode(EpochGroupWrite write, Set<Integer> slots) {
         EpochGroupSnapshot group = write.changed();
         return new JsonObject()
                 .put("group_id", StoredText.encodeGroupId(group.groupId()))
-                .put("slot", GroupSlots.of(group.groupId()))
+                .put("slot", GroupSlots.of(group.groupId(), slots))
                 .put("group_type", group.type().displayName())
                 .put("phase", group.stateName())
                 .put("generation", group.groupEpoch())

@@ -97,7 +97,11 @@ final class EpochGroupRows {
         try (PreparedStatement write = connection.prepareStatement(WRITE)) {
             SlotRows.bind(write, held);
             write.setString(
-                    3, new JsonArray(writes.stream().map(EpochGroupJson::encode).toList()).encode());
+                    3,
+                    new JsonArray(writes.stream()
+                                    .map(each -> EpochGroupJson.encode(each, held.keySet()))
+                                    .toList())
+                            .encode());
             return SlotRows.executeAndGetLost(write, held);
         }
     }

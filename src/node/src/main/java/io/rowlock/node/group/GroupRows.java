@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 
 /** The SQL that loads and deletes groups with their members. */
 final class GroupRows {
@@ -68,14 +69,18 @@ final class GroupRows {
 
     /**
      * Loads all groups of the slots. Each slot has its own statement, because one statement for a large takeover could
-     * always exceed the statement timeout.
+     * always exceed the statement timeout. Other threads may use the connection between two slots.
      */
-    static List<StoredGroup> load(Connection connection, Collection<Integer> slots) throws SQLException {
+    static List<StoredGroup> load(DataSource source, Set<Integer> slots) throws SQLException {
         List<StoredGroup> groups = new ArrayList<>();
         for (int slot : slots) {
-            load(connection, slot, groups);
+            try (Connection connection = source.getConnection()) {
+                load(connection, slot, groups);
+            }
         }
-        groups.addAll(PositionRows.loadGroups(connection, slots));
+        try (Connection connection = source.getConnection()) {
+            groups.addAll(PositionRows.loadGroups(connection, slots));
+        }
         return groups;
     }
 
@@ -152,7 +157,7 @@ final class GroupRows {
             throws SQLException {
         try (PreparedStatement delete = connection.prepareStatement(DELETE)) {
             SlotRows.bind(delete, held);
-            delete.setObject(3, UnnestColumns.shorts(groupIds, GroupSlots::of));
+            delete.setObject(3, UnnestColumns.shorts(groupIds, id -> GroupSlots.of(id, held.keySet())));
             delete.setObject(4, UnnestColumns.groupIds(groupIds, id -> id));
             return SlotRows.executeAndGetLost(delete, held);
         }

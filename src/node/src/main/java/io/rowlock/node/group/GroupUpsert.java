@@ -138,16 +138,16 @@ final class GroupUpsert {
     Set<Integer> run(Connection connection, Map<Integer, Long> held) throws SQLException {
         try (PreparedStatement write = connection.prepareStatement(WRITE)) {
             SlotRows.bind(write, held);
-            bindGroups(connection, write);
+            bindGroups(connection, write, held.keySet());
             bindProtocols(write);
             bindMembers(write);
             return SlotRows.executeAndGetLost(write, held);
         }
     }
 
-    private void bindGroups(Connection connection, PreparedStatement write) throws SQLException {
+    private void bindGroups(Connection connection, PreparedStatement write, Set<Integer> slots) throws SQLException {
         write.setObject(3, UnnestColumns.ints(numbers, number -> number));
-        write.setObject(4, UnnestColumns.shorts(groups, group -> GroupSlots.of(group.groupId())));
+        write.setObject(4, UnnestColumns.shorts(groups, group -> GroupSlots.of(group.groupId(), slots)));
         write.setObject(5, UnnestColumns.groupIds(groups, GroupSnapshot::groupId));
         write.setObject(6, UnnestColumns.texts(groups, group -> group.phase().displayName()));
         write.setObject(7, UnnestColumns.texts(groups, GroupSnapshot::protocolType));

@@ -219,7 +219,8 @@ final class OffsetCommitRows {
     static void bindOffsets(PreparedStatement commit, Map<Integer, Long> held, Collection<OffsetCommit> commits)
             throws SQLException {
         SlotRows.bind(commit, held);
-        OffsetRows.bindKeys(commit, commits.stream().map(OffsetCommit::key).toList());
+        OffsetRows.bindKeys(
+                commit, held.keySet(), commits.stream().map(OffsetCommit::key).toList());
         commit.setObject(7, UnnestColumns.longs(commits, OffsetCommit::offset));
         commit.setObject(8, UnnestColumns.ints(commits, OffsetCommit::leaderEpoch));
         commit.setObject(9, UnnestColumns.texts(commits, OffsetCommit::metadata));

@@ -107,14 +107,14 @@ final class OffsetRows {
             throws SQLException {
         try (PreparedStatement delete = connection.prepareStatement(DELETE)) {
             SlotRows.bind(delete, held);
-            bindKeys(delete, keys);
+            bindKeys(delete, held.keySet(), keys);
             return SlotRows.executeAndGetLost(delete, held);
         }
     }
 
     /** Binds parameters 3 to 6. */
-    static void bindKeys(PreparedStatement write, List<OffsetKey> keys) throws SQLException {
-        write.setObject(3, UnnestColumns.shorts(keys, key -> GroupSlots.of(key.groupId())));
+    static void bindKeys(PreparedStatement write, Set<Integer> slots, List<OffsetKey> keys) throws SQLException {
+        write.setObject(3, UnnestColumns.shorts(keys, key -> GroupSlots.of(key.groupId(), slots)));
         write.setObject(4, UnnestColumns.groupIds(keys, OffsetKey::groupId));
         write.setArray(
                 5,

@@ -144,7 +144,7 @@ final class PendingOffsetRows {
                     UnnestColumns.shorts(rows, row -> row.request().epoch()),
                     UnnestColumns.longs(rows, row -> row.request().number()),
                     UnnestColumns.shorts(
-                            rows, row -> GroupSlots.of(row.commit().key().groupId())),
+                            rows, row -> GroupSlots.of(row.commit().key().groupId(), held.keySet())),
                     UnnestColumns.groupIds(rows, row -> row.commit().key().groupId()),
                     connection.createArrayOf(
                             "uuid",

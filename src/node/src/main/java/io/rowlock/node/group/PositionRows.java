@@ -144,13 +144,13 @@ final class PositionRows {
     }
 
     /** Loads the groups that have nothing but positions, because their consumers assign partitions themselves. */
-    static List<GroupSnapshot> loadGroups(Connection connection, Collection<Integer> slots) throws SQLException {
+    static List<GroupSnapshot> loadGroups(Connection connection, Set<Integer> slots) throws SQLException {
         List<GroupSnapshot> groups = new ArrayList<>();
         try (PreparedStatement select = connection.prepareStatement(GROUPS_WITHOUT_ROW);
                 ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
                 String id = rows.getString(1);
-                if (slots.contains(GroupSlots.of(id))) {
+                if (slots.contains(GroupSlots.of(id, slots))) {
                     groups.add(GroupSnapshot.empty(id));
                 }
             }

@@ -6,6 +6,7 @@ import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.EpochGroupWrite;
+import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.GroupWrite;
@@ -36,8 +37,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The {@link GroupStore} in PostgreSQL. It has its own connection pool, so that a slow metadata query cannot delay a
- * commit. Writes have a few threads, because each shard has one statement in flight. Reads and background work have
- * separate threads and never queue behind a write.
+ * commit. The pool has one connection by default. The threads can use up to 6: 4 for the shards' writes, and 2 for reads
+ * and background work.
  *
  *
  * <p>A write with an unknown outcome is not retried here. The lost statement may still be running, and could overwrite
@@ -57,7 +58,7 @@ public class PostgresGroupStore implements GroupStore {
     private final StoreThreads others;
 
     @Inject
-    PostgresGroupStore(@DataSource("coordinator") AgroalDataSource source) {
+    public PostgresGroupStore(@DataSource("coordinator") AgroalDataSource source) {
         this.source = source;
         Runnable forget = () -> source.flush(FlushMode.IDLE);
         this.writer = new StoreThreads("group-writer", WRITE_THREADS, QUEUED, ATTEMPTS, forget);
@@ -72,7 +73,7 @@ public class PostgresGroupStore implements GroupStore {
     }
 
     @PreDestroy
-    void close() {
+    public void close() {
         writer.close();
         others.close();
     }
@@ -85,6 +86,12 @@ public class PostgresGroupStore implements GroupStore {
     @Override
     public TransactionStore transactions() {
         return new PostgresTransactionStore(source, writer, others);
+    }
+
+    @Override
+    public CompletionStage<Void> splitSlots(int count) {
+        return others.call(() -> transaction(connection -> SlotSplit.run(connection, count)))
+                .thenAccept(split -> {});
     }
 
     @Override
@@ -111,7 +118,7 @@ public class PostgresGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> slots) {
-        return others.call(() -> statement(connection -> GroupRows.load(connection, slots)));
+        return others.call(() -> GroupRows.load(source, slots));
     }
 
     @Override
@@ -164,7 +171,7 @@ public class PostgresGroupStore implements GroupStore {
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return others.callOnce(() -> {
             // Positions have no slot, so the holder of one slot purges them all.
-            if (held.containsKey(0)) {
+            if (held.containsKey(GroupSlots.first(GroupSlots.countOf(held.keySet())))) {
                 statement(PositionRows::purge);
             }
             Set<String> deleted = new HashSet<>();

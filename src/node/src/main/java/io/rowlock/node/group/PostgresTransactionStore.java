@@ -23,7 +23,7 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
 
     @Override
     public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
-        return others.call(() -> statement(connection -> TransactionRows.load(connection, slots)));
+        return others.call(() -> TransactionRows.load(source, slots));
     }
 
     @Override
@@ -50,7 +50,7 @@ record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, St
                         connection,
                         transactions.stream()
                                 .filter(each -> each.state().isPrepared()
-                                        && !lost.contains(GroupSlots.of(each.transactionalId())))
+                                        && !lost.contains(GroupSlots.of(each.transactionalId(), lost)))
                                 .toList());
                 return lost;
             });

@@ -1,12 +1,12 @@
 package io.rowlock.node.group;
 
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +40,7 @@ public final class SlotRows {
             SELECT s.slot, s.node_id, s.broker_epoch, s.epoch, l.lease_until > clock_timestamp() AS alive
             FROM rowlock.coordinator_slot AS s
             LEFT JOIN rowlock.node_lease AS l USING (node_id)
+            ORDER BY s.slot
             """;
 
     private static final String LOCK_OWN = """
@@ -83,20 +84,20 @@ public final class SlotRows {
     private SlotRows() {}
 
     static List<SlotHolder> holders(Connection connection) throws SQLException {
-        SlotHolder[] holders = new SlotHolder[GroupSlots.COUNT];
+        List<SlotHolder> holders = new ArrayList<>();
         try (PreparedStatement select = connection.prepareStatement(HOLDERS);
                 ResultSet rows = select.executeQuery()) {
             while (rows.next()) {
                 int node = rows.getInt("node_id");
                 boolean free = rows.wasNull();
-                holders[rows.getInt("slot")] = new SlotHolder(
+                holders.add(new SlotHolder(
                         free ? SlotHolder.NO_NODE : node,
                         rows.getLong("broker_epoch"),
                         rows.getLong("epoch"),
-                        !free && !rows.getBoolean("alive"));
+                        !free && !rows.getBoolean("alive")));
             }
         }
-        return List.of(holders);
+        return List.copyOf(holders);
     }
 
     /** Acquires the node's own slots. Call it in a transaction, so that the locks last until the update. */
@@ -201,7 +202,7 @@ public final class SlotRows {
         return lost;
     }
 
-    private static Set<Integer> slots(PreparedStatement select) throws SQLException {
+    static Set<Integer> slots(PreparedStatement select) throws SQLException {
         Set<Integer> slots = new HashSet<>();
         try (ResultSet rows = select.executeQuery()) {
             while (rows.next()) {

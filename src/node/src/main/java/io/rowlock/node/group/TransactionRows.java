@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 
 /** The SQL that loads, writes and deletes transactional ids. */
 final class TransactionRows {
@@ -89,11 +90,13 @@ final class TransactionRows {
 
     private TransactionRows() {}
 
-    /** Each slot has its own statement, so that a large takeover stays within the statement timeout. */
-    static List<TransactionSnapshot> load(Connection connection, Set<Integer> slots) throws SQLException {
+    /** Each slot has its own statement, so that a large takeover stays within the statement timeout and shares the connection. */
+    static List<TransactionSnapshot> load(DataSource source, Set<Integer> slots) throws SQLException {
         List<TransactionSnapshot> found = new ArrayList<>();
         for (int slot : slots) {
-            found.addAll(select(connection, "slot = ?", slot));
+            try (Connection connection = source.getConnection()) {
+                found.addAll(select(connection, "slot = ?", slot));
+            }
         }
         return found;
     }
@@ -170,7 +173,7 @@ final class TransactionRows {
                     mark.counter(),
                     confirmed,
                     UnnestColumns.groupIds(rows, TransactionSnapshot::transactionalId),
-                    UnnestColumns.shorts(rows, row -> GroupSlots.of(row.transactionalId())),
+                    UnnestColumns.shorts(rows, row -> GroupSlots.of(row.transactionalId(), held.keySet())),
                     UnnestColumns.longs(rows, TransactionSnapshot::baseSlotEpoch),
                     UnnestColumns.longs(rows, row -> row.producer().producerId()),
                     UnnestColumns.shorts(rows, row -> row.producer().epoch()),

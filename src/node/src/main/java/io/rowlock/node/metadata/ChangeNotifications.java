@@ -9,13 +9,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.PGNotification;
 import org.postgresql.jdbc.PgConnection;
 
 /**
  * Prompts the {@link MetadataCache} to poll after each committed change, with {@code LISTEN} on a dedicated connection
- * and thread. This only lowers latency: without the connection, the cache polls at its short interval. Thread-safe.
+ * and thread. It also reports changes of the coordinator slots. Without the connection, the node polls for both. Thread-safe.
  */
 public final class ChangeNotifications implements AutoCloseable {
 
@@ -23,6 +27,9 @@ public final class ChangeNotifications implements AutoCloseable {
 
     /** An idle connection is tested after this time, because a broken one is silent too. */
     private static final int IDLE_CHECK_MILLIS = 10_000;
+
+    private static final String METADATA_CHANNEL = "rowlock_change";
+    private static final String SLOT_CHANNEL = "rowlock_slots";
 
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
@@ -79,13 +86,20 @@ public final class ChangeNotifications implements AutoCloseable {
 
     private void receive(PgConnection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute("LISTEN rowlock_change");
+            statement.execute("LISTEN " + METADATA_CHANNEL + "; LISTEN " + SLOT_CHANNEL);
         }
         metadata.setNotificationsActive(true);
         while (true) {
-            if (connection.getNotifications(IDLE_CHECK_MILLIS).length > 0) {
-                metadata.refresh();
-            } else if (isReadOnly(connection)) {
+            Set<String> channels = Arrays.stream(connection.getNotifications(IDLE_CHECK_MILLIS))
+                    .map(PGNotification::getName)
+                    .collect(Collectors.toSet());
+            if (channels.contains(METADATA_CHANNEL)) {
+                metadata.onNotification();
+            }
+            if (channels.contains(SLOT_CHANNEL)) {
+                metadata.hints().onSlotNotification();
+            }
+            if (channels.isEmpty() && isReadOnly(connection)) {
                 failover.serverIsReadOnly();
                 return;
             }

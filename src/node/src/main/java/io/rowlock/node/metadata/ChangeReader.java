@@ -6,20 +6,25 @@ import io.rowlock.broker.cluster.rules.MetadataReader;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a metadata delta from one consistent snapshot. Takes one cheap statement if nothing changed. */
 final class ChangeReader {
 
+    /** A node that is far behind scans the partition table instead of reading more than 8 MB of packed partitions. */
     private static final String CHANGES = """
-            SELECT nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs, entry_kinds
+            SELECT nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs, entry_kinds,
+                CASE WHEN sum(octet_length(packed_partitions)) OVER () <= 8000000 THEN packed_partitions END
             FROM rowlock.change
             WHERE version > ? AND version <= ?
+            ORDER BY version
             """;
 
     private static final class Changes {
@@ -31,6 +36,11 @@ final class ChangeReader {
         private final Set<UUID> partitionTopics = new HashSet<>();
         /** Partitions changed in too many topics to list. */
         private boolean manyPartitions;
+
+        /** The changed partitions, oldest state first. */
+        private final Map<UUID, List<PartitionInfo>> partitions = new HashMap<>();
+        /** Some version lacks packed partitions, so {@link #partitions} is incomplete. */
+        private boolean mustScan;
 
         private final Set<String> entryKinds = new HashSet<>();
         private boolean brokerConfigs;
@@ -87,12 +97,24 @@ final class ChangeReader {
 
     /** The changed partitions of the topics that are not read in full. */
     private static Map<UUID, List<PartitionInfo>> partitions(Sql sql, long since, Changes changes) {
+        if (!changes.mustScan) {
+            changes.partitions.keySet().removeAll(changes.topics);
+            changes.partitions.keySet().removeAll(changes.deleted);
+            changes.partitions.replaceAll((topicId, states) -> latest(states));
+            return changes.partitions;
+        }
         changes.partitionTopics.removeAll(changes.topics);
         changes.partitionTopics.removeAll(changes.deleted);
         Map<UUID, List<PartitionInfo>> partitions =
                 ImageRows.partitionsSince(sql, since, changes.manyPartitions ? null : changes.partitionTopics);
         partitions.keySet().removeAll(changes.topics);
         return partitions;
+    }
+
+    private static List<PartitionInfo> latest(List<PartitionInfo> states) {
+        Map<Integer, PartitionInfo> byIndex = new TreeMap<>();
+        states.forEach(state -> byIndex.put(state.index(), state));
+        return List.copyOf(byIndex.values());
     }
 
     /** Returns null if some versions are no longer retained, so that everything must be read. */
@@ -112,6 +134,8 @@ final class ChangeReader {
                     changes.everything |= row.getBoolean(6);
                     changes.brokerConfigs |= row.getBoolean(7);
                     addAll(changes.entryKinds, row.getArray(8), String.class);
+                    byte[] packed = row.getBytes(9);
+                    changes.mustScan |= packed == null || !PackedPartitions.unpack(packed, changes.partitions);
                     return true;
                 },
                 since,

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.rules.MetadataTransaction;
 import io.rowlock.broker.cluster.store.WritePriority;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -46,8 +47,8 @@ final class ClusterLock {
     private static final String RECORD_CHANGE = """
             INSERT INTO rowlock.change (
                 version, nodes, topics, deleted_topics, partition_topics, many_partitions, everything, broker_configs,
-                entry_kinds)
-            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+                entry_kinds, packed_partitions)
+            VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
             """;
 
     private static final String FORGET_CHANGES = "DELETE FROM rowlock.change WHERE version <= ?";
@@ -78,9 +79,13 @@ final class ClusterLock {
 
     /** Runs {@code rule} under the lock and writes its changes. The caller commits. */
     static <T> T transact(Sql sql, WritePriority priority, Function<MetadataTransaction, T> rule) {
+        return transact(sql, priority, new PanacheNodeTable(), rule);
+    }
+
+    static <T> T transact(Sql sql, WritePriority priority, NodeTable nodes, Function<MetadataTransaction, T> rule) {
         MetadataTransaction tx = new MetadataTransaction(new PostgresReader(sql, acquire(sql, priority)));
         T result = rule.apply(tx);
-        tx.writeTo(new PostgresWriter(sql, tx));
+        tx.writeTo(new PostgresWriter(sql, tx, nodes));
         if (!tx.summary().isEmpty()) {
             raiseVersion(sql, tx);
         }
@@ -103,7 +108,8 @@ final class ClusterLock {
                 manyPartitions,
                 everything,
                 changed.brokerConfigs(),
-                Sql.column("text", changed.entryKinds()));
+                Sql.column("text", changed.entryKinds()),
+                PackedPartitions.pack(everything ? Map.of() : tx.changedPartitions()));
         sql.update(FORGET_CHANGES, tx.version() - VERSIONS_RETAINED);
     }
 }

@@ -28,17 +28,19 @@ final class ImageRows {
             return List.of();
         }
         Map<Integer, Map<String, Endpoint>> endpoints = new HashMap<>();
+        String filter = ids == null ? "" : " WHERE node_id = ANY (?)";
+        Object[] parameters = ids == null ? new Object[0] : new Object[] {Sql.column("int4", ids)};
         sql.forEach(
-                "SELECT node_id, listener, host, port, protocol FROM rowlock.node_endpoint",
+                "SELECT node_id, listener, host, port, protocol FROM rowlock.node_endpoint" + filter,
                 row -> endpoints
                         .computeIfAbsent(row.getInt(1), id -> new HashMap<>())
-                        .put(row.getString(2), new Endpoint(row.getString(3), row.getInt(4), row.getString(5))));
-        List<NodeInfo> nodes = sql.list(
-                "SELECT node_id, broker_epoch, directory_id, rack, state FROM rowlock.node ORDER BY node_id",
-                row -> node(row, endpoints.getOrDefault(row.getInt(1), Map.of())));
-        return nodes.stream()
-                .filter(node -> ids == null || ids.contains(node.id()))
-                .toList();
+                        .put(row.getString(2), new Endpoint(row.getString(3), row.getInt(4), row.getString(5))),
+                parameters);
+        return sql.list(
+                "SELECT node_id, broker_epoch, directory_id, rack, state FROM rowlock.node" + filter
+                        + " ORDER BY node_id",
+                row -> node(row, endpoints.getOrDefault(row.getInt(1), Map.of())),
+                parameters);
     }
 
     /** Maps a row that begins with the node's id, broker epoch, directory id, rack and state. */

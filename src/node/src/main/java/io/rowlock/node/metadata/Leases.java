@@ -1,8 +1,17 @@
 package io.rowlock.node.metadata;
 
 import io.rowlock.broker.cluster.store.LeaseRenewal;
+import io.rowlock.broker.cluster.store.PollHints;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Grants, renews and ends leases. Times are from PostgreSQL's clock at the moment of the statement. */
 final class Leases {
@@ -15,7 +24,9 @@ final class Leases {
                         THEN steady_since
                     ELSE clock_timestamp()
                 END
+            FROM rowlock.poll_hints(?, ? * interval '1 microsecond') AS hints
             WHERE node_id = ? AND broker_epoch = ? AND NOT ended
+            RETURNING hints.*
             """;
 
     private static final String REPLACED = """
@@ -36,16 +47,38 @@ final class Leases {
                 renewed_at = clock_timestamp(), steady_since = clock_timestamp(), ended = false
             """;
 
+    /** The result of {@code rowlock.poll_hints}. */
+    record Hints(UUID timeline, long version, @Nullable UUID changeId, boolean leaseOverdue, int relayNode) {}
+
     private Leases() {}
 
-    /** One statement on one row, without the cluster lock. Only a rejection takes a second statement, to find the reason. */
-    static LeaseRenewal renew(Sql sql, int nodeId, long brokerEpoch, Duration ttl) {
-        if (sql.update(RENEW, micros(ttl), nodeId, brokerEpoch) == 1) {
+    /**
+     * One statement that writes one row, without the cluster lock. Only a rejection takes a second statement, to find the reason.
+     *
+     * @param onHints called if the lease was renewed and no lock prevented the hints
+     */
+    static LeaseRenewal renew(Sql sql, int nodeId, long brokerEpoch, Duration ttl, Consumer<Hints> onHints) {
+        List<Optional<Hints>> renewed =
+                sql.list(RENEW, Leases::hints, micros(ttl), nodeId, micros(ttl), nodeId, brokerEpoch);
+        if (!renewed.isEmpty()) {
+            renewed.get(0).ifPresent(onHints);
             return LeaseRenewal.CONFIRMED;
         }
         return sql.list(REPLACED, row -> true, nodeId, brokerEpoch).isEmpty()
                 ? LeaseRenewal.FENCED
                 : LeaseRenewal.REPLACED;
+    }
+
+    private static Optional<Hints> hints(ResultSet row) throws SQLException {
+        UUID timeline = row.getObject("history_id", UUID.class);
+        return timeline == null
+                ? Optional.empty()
+                : Optional.of(new Hints(
+                        timeline,
+                        row.getLong("version"),
+                        row.getObject("change_id", UUID.class),
+                        row.getBoolean("lease_overdue"),
+                        Objects.requireNonNullElse(row.getObject("relay_node", Integer.class), PollHints.NONE)));
     }
 
     static void grant(Sql sql, int nodeId, long brokerEpoch, Duration ttl) {

@@ -3,14 +3,13 @@ package io.rowlock.node.metadata;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
-import io.quarkus.hibernate.orm.panache.Panache;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.rules.MetadataTransaction;
 import io.rowlock.broker.cluster.rules.StateMachineStore;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.RetentionReport;
 import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.cluster.store.WriteBatches;
@@ -30,16 +29,17 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hibernate.Session;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata store in PostgreSQL. Lease renewals have their own thread and connection, so that no slow query can
  * expire a lease. Change hints cover only this node's commits; {@link ChangeNotifications} covers those of other nodes.
  *
- * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, and so one connection. The other threads stay free
- * for elections and for reading changes. {@link ClusterLock} orders the two priorities across nodes.
+ * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, so an election or a poll waits for at most one
+ * of them to get a connection. {@link ClusterLock} orders the two priorities across nodes.
  */
 @Singleton
 public class PostgresMetadataStore extends StateMachineStore {
@@ -69,10 +69,18 @@ public class PostgresMetadataStore extends StateMachineStore {
     private final StoreThreads bulkThread;
     private final StoreThreads leaseThread;
     private final List<Runnable> hints = new CopyOnWriteArrayList<>();
+    private final PollHints pollHints = new PollHints();
+    private final NodeTable nodeTable;
     private volatile RollbackGuard rollbackGuard;
 
     @Inject
     PostgresMetadataStore(AgroalDataSource dataSource, @DataSource("lease") AgroalDataSource leaseSource) {
+        this(dataSource, leaseSource, new PanacheNodeTable());
+    }
+
+    /** For a process without Quarkus, which cannot use Panache. */
+    public PostgresMetadataStore(AgroalDataSource dataSource, AgroalDataSource leaseSource, NodeTable nodeTable) {
+        this.nodeTable = nodeTable;
         this.dataSource = dataSource;
         this.leaseSource = leaseSource;
         this.threads =
@@ -94,7 +102,7 @@ public class PostgresMetadataStore extends StateMachineStore {
         return switch (mode) {
             case UNLOCKED, DRY_RUN ->
                 threads.call(() -> rollbackGuard.guard(() -> unlocked(rule, mode == Mode.UNLOCKED)));
-            case REGISTRATION -> threads.call(() -> rollbackGuard.guardBefore(() -> inJtaTransaction(rule)));
+            case REGISTRATION -> threads.call(() -> rollbackGuard.guardBefore(() -> registration(rule)));
             case ELECTION -> threads.call(() -> locked(WritePriority.ELECTION, rule));
             case ELECTION_ONCE -> threads.callOnce(() -> locked(WritePriority.ELECTION, rule));
             case BULK -> retryWhileLocked(() -> bulkThread.call(() -> locked(WritePriority.BULK, rule)), LOCK_ATTEMPTS);
@@ -109,7 +117,7 @@ public class PostgresMetadataStore extends StateMachineStore {
             MetadataTransaction tx = new MetadataTransaction(new PostgresReader(sql, null));
             T result = rule.apply(tx);
             if (write) {
-                tx.writeTo(new PostgresWriter(sql, tx));
+                tx.writeTo(new PostgresWriter(sql, tx, nodeTable));
             }
             return result;
         }
@@ -120,13 +128,9 @@ public class PostgresMetadataStore extends StateMachineStore {
                 Transaction.run(dataSource, connection -> ClusterLock.transact(new Sql(connection), priority, rule))));
     }
 
-    /** For changes that are mapped with Panache entities. The SQL runs on the entity manager's connection. */
-    private <T> T inJtaTransaction(Function<MetadataTransaction, T> rule) {
-        return notifyChange(QuarkusTransaction.requiringNew()
-                .call(() -> Panache.getEntityManager()
-                        .unwrap(Session.class)
-                        .doReturningWork(connection ->
-                                ClusterLock.transact(new Sql(connection), WritePriority.ELECTION, rule))));
+    private <T> T registration(Function<MetadataTransaction, T> rule) throws SQLException {
+        return notifyChange(nodeTable.inTransaction(
+                connection -> ClusterLock.transact(new Sql(connection), WritePriority.ELECTION, nodeTable, rule)));
     }
 
     @Override
@@ -170,7 +174,7 @@ public class PostgresMetadataStore extends StateMachineStore {
     }
 
     @PreDestroy
-    void close() {
+    public void close() {
         threads.close();
         bulkThread.close();
         leaseThread.close();
@@ -179,15 +183,29 @@ public class PostgresMetadataStore extends StateMachineStore {
     @Override
     public CompletionStage<LeaseRenewal> renewLease(int nodeId, long brokerEpoch, Duration ttl) {
         return leaseThread.call(() -> {
+            AtomicReference<PollHints.@Nullable Renewal> found = new AtomicReference<>();
             try (Connection connection = leaseSource.getConnection()) {
-                LeaseRenewal renewal = Leases.renew(new Sql(connection), nodeId, brokerEpoch, ttl);
+                LeaseRenewal renewal =
+                        Leases.renew(new Sql(connection), nodeId, brokerEpoch, ttl, row -> found.set(toRenewal(row)));
                 if (renewal != LeaseRenewal.CONFIRMED) {
                     // Another cluster's database cannot fence this node. It counts as unreachable.
                     rollbackGuard.requireSameCluster(connection);
                 }
                 return renewal;
+            } finally {
+                pollHints.onRenewal(found.get());
             }
         });
+    }
+
+    private PollHints.Renewal toRenewal(Leases.Hints row) {
+        long version = rollbackGuard.isChecked(row) ? row.version() : PollHints.NONE;
+        return new PollHints.Renewal(version, row.leaseOverdue(), row.relayNode());
+    }
+
+    @Override
+    public PollHints pollHints() {
+        return pollHints;
     }
 
     @Override

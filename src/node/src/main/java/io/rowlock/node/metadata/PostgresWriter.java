@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The table mapping of each change, with a fixed number of statements however many rows it has. Times are from PostgreSQL's clock. */
-record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter {
+record PostgresWriter(Sql sql, MetadataTransaction tx, NodeTable nodeTable) implements MetadataWriter {
 
     private static final String RECORD_FENCING = """
             INSERT INTO rowlock.deposition (version, node_id, broker_epoch, deposed_by, cause, changed_partitions)
@@ -120,7 +120,7 @@ record PostgresWriter(Sql sql, MetadataTransaction tx) implements MetadataWriter
 
     @Override
     public void write(NodeRegistered change) {
-        NodeEntity.save(change.node());
+        nodeTable.save(sql.connection(), change.node());
         Leases.grant(sql, change.node().id(), change.node().brokerEpoch(), change.leaseTtl());
     }
 

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.WritePriority;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -49,6 +50,8 @@ final class RollbackGuard {
 
     private final DataSource dataSource;
     private final LastSeenMetadata lastSeen;
+    /** The marks that the last poll has compared and persisted. */
+    private volatile List<WriteMark> checkedMarks = List.of();
 
     RollbackGuard(DataSource dataSource, LastSeenMetadata lastSeen) {
         this.dataSource = dataSource;
@@ -83,19 +86,35 @@ final class RollbackGuard {
     MetadataDelta changesSince(long version) throws SQLException {
         if (lastSeen != LastSeenMetadata.NONE) {
             TimelinePosition seen = lastSeen.latest();
+            List<WriteMark> marks = lastSeen.marks().all();
             TimelinePosition current = check();
             lastSeen.persistMarks();
+            checkedMarks = marks;
             if (version > 0 && version == current.version() && current.equals(seen)) {
                 return new MetadataDelta(version, false, current.clusterId(), List.of(), List.of(), Set.of());
             }
         }
+        MetadataDelta delta;
+        TimelinePosition after;
         try (Connection connection = dataSource.getConnection()) {
-            MetadataDelta delta = ChangeReader.since(connection, version);
-            if (lastSeen != LastSeenMetadata.NONE) {
-                remember(readCheck(new Sql(connection), lastSeen.latest()).current());
+            delta = ChangeReader.since(connection, version);
+            if (lastSeen == LastSeenMetadata.NONE) {
+                return delta;
             }
-            return delta;
+            after = readCheck(new Sql(connection), lastSeen.latest()).current();
         }
+        // This waits for the disk, so it must not hold the connection.
+        remember(after);
+        return delta;
+    }
+
+    /** Whether a poll could find no restore, because PostgreSQL is at the seen position and no mark is new. */
+    boolean isChecked(Leases.Hints store) {
+        TimelinePosition seen = lastSeen.latest();
+        return seen == null
+                || (seen.timeline().equals(store.timeline())
+                        && seen.changeId().equals(Objects.requireNonNullElse(store.changeId(), NO_CHANGE))
+                        && checkedMarks.equals(lastSeen.marks().all()));
     }
 
     /**

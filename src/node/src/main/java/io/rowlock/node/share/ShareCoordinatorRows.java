@@ -66,7 +66,8 @@ final class ShareCoordinatorRows {
         Set<SharePartitionKey> keys = offsets.keySet();
         keys.forEach(key -> GroupWriteValidator.checkGroup(held, key.groupId()));
         try (PreparedStatement insert = connection.prepareStatement(sql)) {
-            SlotRows.bindAll(insert, held, UnnestColumns.shorts(keys, key -> GroupSlots.of(key.groupId())));
+            SlotRows.bindAll(
+                    insert, held, UnnestColumns.shorts(keys, key -> GroupSlots.of(key.groupId(), held.keySet())));
             ShareStateRows.bindKeys(insert, 4, keys);
             insert.setObject(7, UnnestColumns.longs(offsets.entrySet(), Map.Entry::getValue));
             return SlotRows.executeAndGetLost(insert, held);
@@ -82,7 +83,7 @@ final class ShareCoordinatorRows {
             SlotRows.bindAll(
                     delete,
                     held,
-                    UnnestColumns.shorts(groupIds, GroupSlots::of),
+                    UnnestColumns.shorts(groupIds, id -> GroupSlots.of(id, held.keySet())),
                     UnnestColumns.groupIds(groupIds, id -> id),
                     topicIds == null,
                     topicIds == null ? new UUID[0] : topicIds.toArray(UUID[]::new));

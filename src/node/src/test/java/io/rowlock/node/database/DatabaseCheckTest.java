@@ -152,12 +152,12 @@ class DatabaseCheckTest {
                 "SET synchronous_commit = off",
                 "SET default_transaction_isolation = 'repeatable read'",
                 "SET session_replication_role = replica",
-                "CONNECTION LIMIT 11");
+                "CONNECTION LIMIT 3");
         assertThat(String.join("\n", check(address, "SET statement_timeout = 0")))
                 .contains("synchronous_commit=off. Rowlock uses synchronous_commit=on")
                 .contains("default_transaction_isolation=repeatable read")
                 .contains("session_replication_role=replica")
-                .contains("allows this role 11 connections")
+                .contains("allows this role 3 connections")
                 .contains("The lease datasource runs with statement_timeout=0");
     }
 

@@ -27,8 +27,8 @@ class DatabaseProblemTest {
             08004 | The server does not support SSL.                        | false | sslmode
             42501 | FATAL: permission denied for database "x"               | false | Grant
             42704 | FATAL: unrecognized configuration parameter "x"         | false | new-connection-sql
-            53300 | FATAL: too many connections for role "x"                | true  | 12 connections
-            08P01 | FATAL: no more connections allowed (max_client_conn)    | true  | 12 connections
+            53300 | FATAL: too many connections for role "x"                | true  | 4 connections
+            08P01 | FATAL: no more connections allowed (max_client_conn)    | true  | 4 connections
             57P03 | FATAL: the database system is starting up               | true  | start-timeout
             08001 | Connection to db:5432 refused.                          | true  | start-timeout
             99999 | Something unusual has occurred                          | true  | start-timeout

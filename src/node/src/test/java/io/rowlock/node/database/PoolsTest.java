@@ -52,6 +52,17 @@ class PoolsTest {
         assertThat(TestDatabase.ask(source, "SHOW statement_timeout")).isEqualTo("2min");
     }
 
+    /** {@link PostgresResource} sets the sizes of the other 2 pools. */
+    @Test
+    void aPoolHasOneConnectionUnlessItsSizeIsSet() {
+        assertThat(List.of(Pool.METADATA, Pool.LEASE, Pool.COORDINATOR))
+                .extracting(pool -> source(pool)
+                        .getConfiguration()
+                        .connectionPoolConfiguration()
+                        .maxSize())
+                .containsExactly(8, 1, 6);
+    }
+
     @Test
     void aReturnedConnectionIsReadCommittedWhateverTheRolesDefault() throws SQLException {
         AgroalDataSource source = source(Pool.LEASE);

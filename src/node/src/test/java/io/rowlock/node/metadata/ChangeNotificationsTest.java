@@ -9,6 +9,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.node.database.Failover;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
@@ -99,6 +100,15 @@ class ChangeNotificationsTest {
         failover.serverIsReadOnly();
         Wait.until("it is closed", () -> number("SELECT count(*)" + LISTENERS + " AND pid = " + before) == 0);
         changeAndHear();
+    }
+
+    @Test
+    void aChangedSlotIsAnnounced() throws Exception {
+        PollHints hints = metadata.hints();
+        hints.onRenewal(new PollHints.Renewal(1, false, PollHints.NONE));
+        Wait.until("earlier changes are consumed", () -> !hints.takeSlotChange());
+        TestDatabase.run(dataSource, "UPDATE rowlock.coordinator_slot SET epoch = epoch + 1 WHERE slot = 3");
+        Wait.until("the change is announced", hints::takeSlotChange);
     }
 
     @Test

@@ -7,10 +7,12 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -62,6 +65,83 @@ class PostgresBehaviourTest {
 
     private static NewTopic topic(String name, int partitions) {
         return new NewTopic(UUID.randomUUID(), name, false, Collections.nCopies(partitions, List.of(1)), Map.of());
+    }
+
+    @Test
+    void aRenewalReturnsTheVersionAndTheOutboxRelay() throws Exception {
+        Registered node = register();
+        PollHints hints = store.pollHints();
+        hints.setNotificationsActive(true);
+        TestDatabase.run(
+                dataSource, "DELETE FROM rowlock.outbox_relay", "SELECT rowlock.outbox_claim('c', 7, 1, 600000)");
+        Wait.result(store.renewLease(1, node.brokerEpoch(), TTL));
+        assertThat(hints.mayDifferFrom(node.version())).isFalse();
+        assertThat(hints.relayNode()).isEqualTo(7);
+
+        TestDatabase.run(dataSource, "DELETE FROM rowlock.outbox_relay");
+        Wait.result(store.allocateProducerIds(1));
+        Wait.result(store.renewLease(1, node.brokerEpoch(), TTL));
+        assertThat(hints.mayDifferFrom(node.version())).isTrue();
+        assertThat(hints.relayNode()).isEqualTo(PollHints.NONE);
+    }
+
+    @Test
+    void aRenewalWatchesTheLeasesOfTheNextThreeNodes() throws Exception {
+        Map<Integer, Long> epochs = new TreeMap<>();
+        for (int id = 1; id <= 6; id++) {
+            NodeRegistration node = new NodeRegistration(id, new UUID(1, id), null, Map.of(), TTL);
+            epochs.put(id, ((Registered) Wait.result(store.register(node))).brokerEpoch());
+        }
+        epochs.remove(2);
+        TestDatabase.run(
+                dataSource, "UPDATE rowlock.node_lease SET lease_until = now() + interval '4 min' WHERE node_id = 2");
+
+        assertThat(epochs.entrySet())
+                .filteredOn(node -> {
+                    Wait.result(store.renewLease(node.getKey(), node.getValue(), TTL));
+                    return store.pollHints().mayHaveOverdueLease();
+                })
+                .extracting(Map.Entry::getKey)
+                .containsExactly(1, 5, 6);
+    }
+
+    @Test
+    void aLockedTableCostsARenewalOnlyItsHints() throws Exception {
+        Registered node = register();
+        for (String table : List.of("cluster", "change", "node", "outbox_relay")) {
+            Wait.result(store.renewLease(1, node.brokerEpoch(), TTL));
+            assertThat(store.pollHints().mayHaveOverdueLease()).isFalse();
+            try (Connection blocker = dataSource.getConnection();
+                    Statement statement = blocker.createStatement()) {
+                blocker.setAutoCommit(false);
+                statement.execute("LOCK TABLE rowlock." + table);
+                assertThat(Wait.result(store.renewLease(1, node.brokerEpoch(), TTL)))
+                        .isEqualTo(LeaseRenewal.CONFIRMED);
+                assertThat(store.pollHints().mayHaveOverdueLease()).isTrue();
+                blocker.rollback();
+            }
+        }
+    }
+
+    @Test
+    void aChangeWithoutPackedPartitionsIsReadFromTheTable() throws Exception {
+        Registered node = register();
+        Wait.result(store.createTopics(List.of(topic("t", 200))));
+        long before = Wait.result(store.changesSince(0)).version();
+        Wait.result(store.releaseLease(1, node.brokerEpoch()));
+        register();
+        MetadataDelta packed = Wait.result(store.changesSince(before));
+        assertThat(packed.partitions().values())
+                .singleElement()
+                .satisfies(all -> assertThat(all).hasSize(200));
+
+        // As an older release and a later one would write it.
+        for (String value : List.of("NULL", "'\\x02ff'")) {
+            TestDatabase.run(
+                    dataSource,
+                    "UPDATE rowlock.change SET packed_partitions = " + value + " WHERE version = " + (before + 1));
+            assertThat(Wait.result(store.changesSince(before)).partitions()).isEqualTo(packed.partitions());
+        }
     }
 
     /** Which the process outlives: see {@link StoreThreads}. */

@@ -67,6 +67,7 @@ public final class PostgresResource implements QuarkusTestResourceLifecycleManag
                 "0",
                 "quarkus.transaction-manager.default-transaction-timeout",
                 "10M"));
+        config.put("quarkus.datasource.coordinator.jdbc.max-size", "6");
         bePatient(config, "quarkus.datasource.jdbc.");
         for (String pool : List.of("lease", "coordinator", "announcements")) {
             config.put("quarkus.datasource." + pool + ".jdbc.additional-jdbc-properties.socketTimeout", "120");

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
@@ -21,9 +22,9 @@ import java.util.function.Supplier;
 /**
  * Detects failed nodes and has the store fence them, which elects new leaders. Every node runs one.
  *
- * <p>It polls for expired leases, and reports peers that refuse connections. {@link IsolatedLeaderDetector} covers
- * leaders that are alive but unreachable, and {@link SelfFencingCheck} covers this node itself. At most one lease check
- * is in flight. Thread-safe and non-blocking.
+ * <p>It polls for expired leases while a {@linkplain PollHints hint} says that one is overdue, and reports peers that
+ * refuse connections. {@link IsolatedLeaderDetector} covers leaders that are alive but unreachable, and
+ * {@link SelfFencingCheck} covers this node itself. At most one lease check is in flight. Thread-safe and non-blocking.
  */
 public final class FailureDetector implements PeerObserver {
 
@@ -35,13 +36,18 @@ public final class FailureDetector implements PeerObserver {
     /** The minimum time between reports about the same registration. */
     static final Duration REPORT_INTERVAL = Duration.ofMillis(250);
 
+    /** In a cluster with more peers, only about this many report a refusal, besides the nodes that watch that peer. */
+    static final int RANDOM_REPORTERS = 6;
+
     /** The registration that this node last reported, and when. */
     private record LastReport(long brokerEpoch, long atNanos) {}
 
     private final Membership membership;
     private final LeadershipStore store;
     private final Supplier<MetadataImage> image;
+    private final PollHints hints;
     private final Clock clock;
+    private final RandomSource random;
     private final JitteredTask leaseChecks;
     private final OutageLogger outage;
     private final SelfFencingCheck selfFencing;
@@ -59,6 +65,7 @@ public final class FailureDetector implements PeerObserver {
             Membership membership,
             LeadershipStore store,
             Supplier<MetadataImage> image,
+            PollHints hints,
             IsolatedLeaderDetector isolatedLeaders,
             Clock clock,
             Scheduler scheduler,
@@ -66,7 +73,9 @@ public final class FailureDetector implements PeerObserver {
         this.membership = membership;
         this.store = store;
         this.image = image;
+        this.hints = hints;
         this.clock = clock;
+        this.random = random;
         this.leaseChecks = new JitteredTask(() -> INTERVAL, JITTER_PERCENT, this::maybeCheckLeases, scheduler, random);
         this.outage = new OutageLogger(clock, LOG, "The check for expired leases");
         this.selfFencing = new SelfFencingCheck(membership, image, clock);
@@ -87,7 +96,7 @@ public final class FailureDetector implements PeerObserver {
 
     private void maybeCheckLeases() {
         // Without a steady lease of its own, this node cannot tell a failed peer from an outage of the store.
-        if (hasPeers() && membership.isSteady() && checking.compareAndSet(false, true)) {
+        if (hints.mayHaveOverdueLease() && hasPeers() && membership.isSteady() && checking.compareAndSet(false, true)) {
             checkLeases();
         }
     }
@@ -149,9 +158,18 @@ public final class FailureDetector implements PeerObserver {
                 || connectedEpoch != node.brokerEpoch()) {
             return;
         }
-        if (isDue(nodeId, new LastReport(node.brokerEpoch(), clock.monotonicNanos()))) {
+        if (isDue(nodeId, new LastReport(node.brokerEpoch(), clock.monotonicNanos())) && isReporterOf(nodeId)) {
             reportRefusal(nodeId, node.brokerEpoch());
         }
+    }
+
+    /** The random reporters cover a peer whose watchers have failed with it, as in the loss of a rack. */
+    private boolean isReporterOf(int nodeId) {
+        MetadataImage current = image.get();
+        int peers = (int) current.nodes().stream().filter(NodeInfo::isServing).count() - 1;
+        return peers <= RANDOM_REPORTERS
+                || WatchedPeers.of(membership.nodeId(), current).contains(nodeId)
+                || random.nextInt(peers) < RANDOM_REPORTERS;
     }
 
     @Override

@@ -15,6 +15,8 @@ public enum Feature {
     /** Level 1 lets nodes confirm records through their journal, which release d81aebf would not replay. */
     JOURNAL("rowlock.journal.version", 1),
 
+    /** Level 1 allows more than 64 coordinator slots. */
+    SLOTS("rowlock.slot.version", 1),
     /** Kafka's feature. Level 1 allows transactions, and level 2 makes clients use version 2 of their protocol (KIP-890). */
     TRANSACTIONS("transaction.version", 2),
     /** Kafka's feature. Level 1 allows consumer groups (KIP-848). */

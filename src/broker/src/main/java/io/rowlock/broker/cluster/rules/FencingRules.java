@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.store.MetadataStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.IntPredicate;
@@ -73,31 +74,47 @@ final class FencingRules {
         List<PeerReport> reports = tx.read().refusals();
         Nodes nodes = tx.read().nodes();
         NodeInfo node = nodes.node(peer);
-        Lease lease = nodes.leases().get(peer);
         boolean reporterCounts =
                 reporter != peer && nodes.isServing(reporter, reporterEpoch) && nodes.hasValidLease(reporter);
-        if (!reporterCounts || node == null || lease == null || node.brokerEpoch() != peerEpoch) {
+        if (!reporterCounts || node == null || node.brokerEpoch() != peerEpoch) {
             return Verdict.NOT_DUE;
         }
         if (node.state() == NodeState.FENCED) {
             return Verdict.FENCED;
         }
-        long sinceLastRenewal = reports.stream()
-                .filter(report -> report.peer() == peer
-                        && report.isActionable(nodes)
-                        && report.atNanos() - lease.renewedAtNanos() >= 0)
-                .count();
-        return sinceLastRenewal >= LeadershipStore.REFUSALS_TO_FENCE ? Verdict.DUE : Verdict.NOT_DUE;
+        return refusing(reports, nodes).contains(peer) ? Verdict.DUE : Verdict.NOT_DUE;
     }
 
-    /** Fences the peer if that is {@linkplain Verdict#DUE due}; returns whether it is fenced now. */
+    /** The nodes that enough live nodes have reported since their last renewal. */
+    private static Set<Integer> refusing(List<PeerReport> reports, Nodes nodes) {
+        Map<Integer, Integer> counts = new TreeMap<>();
+        for (PeerReport report : reports) {
+            Lease lease = nodes.leases().get(report.peer());
+            if (lease != null && report.isActionable(nodes) && report.atNanos() - lease.renewedAtNanos() >= 0) {
+                counts.merge(report.peer(), 1, Integer::sum);
+            }
+        }
+        counts.values().removeIf(count -> count < LeadershipStore.REFUSALS_TO_FENCE);
+        return new TreeSet<>(counts.keySet());
+    }
+
+    /**
+     * Fences the peer if that is {@linkplain Verdict#DUE due}, and returns whether it is fenced now. Also fences the other nodes that
+     * are due, so that the loss of a rack takes only a few transactions.
+     */
     static boolean fenceRefusing(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
-        boolean renewing = tx.read().tryLockLeases(Set.of(peer)).isEmpty();
+        // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
+        Set<Integer> locked =
+                tx.read().tryLockLeases(refusing(tx.read().refusals(), tx.read().nodes()));
         Verdict verdict = verdict(tx, reporter, reporterEpoch, peer, peerEpoch);
-        if (verdict != Verdict.DUE || renewing) {
+        if (verdict != Verdict.DUE || !locked.contains(peer)) {
             return verdict == Verdict.FENCED;
         }
-        fence(tx, tx.read().nodes(), Set.of(peer), reporter, FencingRecorded.Cause.REFUSED);
+        Nodes nodes = tx.read().nodes();
+        Set<Integer> due = refusing(tx.read().refusals(), nodes);
+        due.retainAll(locked);
+        due.add(peer);
+        fence(tx, nodes, due, reporter, FencingRecorded.Cause.REFUSED);
         return true;
     }
 

@@ -1,10 +1,12 @@
 package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,19 @@ public final class MetadataTransaction {
     /** If this is not empty, the store records it under {@link #version()}. */
     public ChangeSummary summary() {
         return summary;
+    }
+
+    /** The new state of the partitions that {@link ChangeSummary#partitions} lists, by topic. A later entry replaces an earlier one. */
+    public Map<UUID, List<PartitionInfo>> changedPartitions() {
+        Map<UUID, List<PartitionInfo>> byTopic = new LinkedHashMap<>();
+        for (MetadataChange change : changes) {
+            if (change instanceof MetadataChange.PartitionsChanged changed) {
+                changed.partitions()
+                        .forEach((id, row) -> byTopic.computeIfAbsent(id.topicId(), any -> new ArrayList<>())
+                                .add(row.info()));
+            }
+        }
+        return byTopic;
     }
 
     /** The first version that contains the changes so far. */

@@ -110,4 +110,9 @@ public interface MetadataStore {
 
     /** The marks that this node's calls compare with the store. A missing one starts a new timeline. */
     SeenMarks seenMarks();
+
+    /** The hints that this node's lease renewals update. By default there are none. */
+    default PollHints pollHints() {
+        return new PollHints();
+    }
 }

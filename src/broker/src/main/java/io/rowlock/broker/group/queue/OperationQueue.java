@@ -45,6 +45,9 @@ public final class OperationQueue {
     /** The queue's view of its shard. Called on the owner. */
     public interface Shard {
 
+        /** The slot of a group or transactional id. */
+        int slotOf(String key);
+
         /** The epoch under which a slot is held, or null. */
         @Nullable
         Long epoch(int slot);
@@ -88,6 +91,11 @@ public final class OperationQueue {
         this.nowNanos = clock::monotonicNanos;
         this.shard = shard;
         this.waiting = new OperationBacklog(limits);
+    }
+
+    /** Returns the slot for the operations on a group or transactional id. */
+    public int slotOf(String key) {
+        return shard.slotOf(key);
     }
 
     // In

@@ -2,7 +2,6 @@ package io.rowlock.broker.group.share;
 
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.ShareStateStore;
 import io.rowlock.broker.group.store.ShareStateStore.Stored;
@@ -25,8 +24,8 @@ public final class ShareStateDeleteOperation extends StoreOperation {
     private List<Stored> deleted = List.of();
 
     public ShareStateDeleteOperation(
-            String groupId, long deadlineNanos, Set<UUID> topicIds, Consumer<ShareStateResult> callback) {
-        super(groupId, GroupSlots.of(groupId), deadlineNanos);
+            String groupId, int slot, long deadlineNanos, Set<UUID> topicIds, Consumer<ShareStateResult> callback) {
+        super(groupId, slot, deadlineNanos);
         this.topicIds = topicIds;
         this.callback = new OnceCallback<>(callback);
     }

@@ -2,7 +2,6 @@ package io.rowlock.broker.group.share;
 
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.ShareStateStore.Stored;
 import io.rowlock.protocol.ErrorCode;
@@ -24,8 +23,8 @@ public final class ShareStateReadOperation extends StoreOperation {
     /** Written when the store completes, before the owner reads it. */
     private List<Stored> found = List.of();
 
-    public ShareStateReadOperation(String groupId, long deadlineNanos, Consumer<ShareStateResult> callback) {
-        super(groupId, GroupSlots.of(groupId), deadlineNanos);
+    public ShareStateReadOperation(String groupId, int slot, long deadlineNanos, Consumer<ShareStateResult> callback) {
+        super(groupId, slot, deadlineNanos);
         this.callback = new OnceCallback<>(callback);
     }
 

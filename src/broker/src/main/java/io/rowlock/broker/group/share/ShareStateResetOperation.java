@@ -2,7 +2,6 @@ package io.rowlock.broker.group.share;
 
 import io.rowlock.broker.group.queue.OnceCallback;
 import io.rowlock.broker.group.queue.StoreOperation;
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.SharePartitionKey;
 import io.rowlock.protocol.ErrorCode;
@@ -21,10 +20,11 @@ public final class ShareStateResetOperation extends StoreOperation {
 
     public ShareStateResetOperation(
             String groupId,
+            int slot,
             long deadlineNanos,
             Map<SharePartitionKey, Long> startOffsets,
             Consumer<ErrorCode> callback) {
-        super(groupId, GroupSlots.of(groupId), deadlineNanos);
+        super(groupId, slot, deadlineNanos);
         this.startOffsets = startOffsets;
         this.callback = new OnceCallback<>(callback);
     }

@@ -11,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,10 +32,7 @@ public abstract class CoordinatorShard<S> implements OperationQueue.Shard, SlotM
     protected CoordinatorShard(OwnerExecutor owner, SlotManager manager, int index, int count) {
         this.owner = owner;
         this.manager = manager;
-        this.slots = new ShardSlots(IntStream.range(0, GroupSlots.COUNT)
-                .filter(slot -> slot % count == index)
-                .boxed()
-                .collect(Collectors.toSet()));
+        this.slots = new ShardSlots(index, count);
     }
 
     protected abstract OperationQueue queue();
@@ -70,6 +65,12 @@ public abstract class CoordinatorShard<S> implements OperationQueue.Shard, SlotM
     @Override
     public final void onSlotsGranted(Map<Integer, SlotGrant> held) {
         owner.execute(() -> {
+            int count = GroupSlots.countOf(held.keySet());
+            if (!held.isEmpty() && count != slots.count()) {
+                slots.markLost(slots.all());
+                unloadSlots(slots.all());
+                slots.resize(count);
+            }
             unloadSlots(slots.applyGrants(held));
             queue().resume();
             loads++;
@@ -124,12 +125,18 @@ public abstract class CoordinatorShard<S> implements OperationQueue.Shard, SlotM
         Set<Integer> stillHeld = slots.toLoad();
         stillHeld.retainAll(requested);
         for (S state : loaded) {
-            if (stillHeld.contains(GroupSlots.of(keyOf(state)))) {
+            if (stillHeld.contains(slotOf(keyOf(state)))) {
                 restore(state);
             }
         }
         slots.markLoaded(stillHeld);
         maybeNotifyLoaded();
+    }
+
+    /** Thread-safe. */
+    @Override
+    public final int slotOf(String key) {
+        return slots.of(key);
     }
 
     @Override

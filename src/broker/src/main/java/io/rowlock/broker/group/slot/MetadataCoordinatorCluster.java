@@ -1,8 +1,11 @@
 package io.rowlock.broker.group.slot;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.store.PollHints;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -14,6 +17,7 @@ public final class MetadataCoordinatorCluster implements CoordinatorCluster {
 
     private final int self;
     private final Supplier<MetadataImage> image;
+    private final PollHints hints;
     private final LongSupplier brokerEpoch;
     private final BooleanSupplier steady;
     private final BooleanSupplier isolated;
@@ -28,11 +32,13 @@ public final class MetadataCoordinatorCluster implements CoordinatorCluster {
     public MetadataCoordinatorCluster(
             int self,
             Supplier<MetadataImage> image,
+            PollHints hints,
             LongSupplier brokerEpoch,
             BooleanSupplier steady,
             BooleanSupplier isolated) {
         this.self = self;
         this.image = image;
+        this.hints = hints;
         this.brokerEpoch = brokerEpoch;
         this.steady = steady;
         this.isolated = isolated;
@@ -76,5 +82,15 @@ public final class MetadataCoordinatorCluster implements CoordinatorCluster {
     public boolean hasLeft(int nodeId, long registered) {
         NodeInfo node = image.get().node(nodeId);
         return node != null && !node.isServing() && node.brokerEpoch() >= registered;
+    }
+
+    @Override
+    public boolean maySplitSlots() {
+        return FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SLOTS);
+    }
+
+    @Override
+    public boolean slotsMayHaveChanged() {
+        return hints.takeSlotChange();
     }
 }

@@ -7,27 +7,53 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The state and epoch of each slot of a shard. Only the owner changes it. {@link #state} is thread-safe. */
 public final class ShardSlots {
 
-    private final Set<Integer> all;
+    private final int shard;
+    private final int shards;
     private final Map<Integer, Long> epochs = new HashMap<>();
-    private final AtomicReferenceArray<SlotState> states = new AtomicReferenceArray<>(GroupSlots.COUNT);
+    private final Map<Integer, SlotState> states = new ConcurrentHashMap<>();
+    private volatile int count = GroupSlots.COUNT;
+    private Set<Integer> all;
 
-    /** @param all the shard's slots, held or not */
-    public ShardSlots(Set<Integer> all) {
-        this.all = Set.copyOf(all);
-        for (int slot = 0; slot < GroupSlots.COUNT; slot++) {
-            states.set(slot, SlotState.LOADING);
-        }
+    /** Creates the slots of shard {@code shard} of {@code shards}. */
+    public ShardSlots(int shard, int shards) {
+        this.shard = shard;
+        this.shards = shards;
+        this.all = ownSlots();
+        all.forEach(slot -> states.put(slot, SlotState.LOADING));
+    }
+
+    private Set<Integer> ownSlots() {
+        return GroupSlots.all(count)
+                .filter(slot -> GroupSlots.shardOf(slot, shards) == shard)
+                .boxed()
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** The cluster's slot count at the latest grant. */
+    int count() {
+        return count;
+    }
+
+    /** Changes the slot count. No slot may be held. */
+    void resize(int newCount) {
+        count = newCount;
+        all = ownSlots();
+    }
+
+    /** Returns the slot of a group or transactional id. Thread-safe. */
+    public int of(String id) {
+        return GroupSlots.of(id, count);
     }
 
     public SlotState state(int slot) {
-        SlotState state = states.get(slot);
-        return state == null ? SlotState.NOT_HELD : state;
+        return states.getOrDefault(slot, SlotState.NOT_HELD);
     }
 
     public @Nullable Long epoch(int slot) {
@@ -75,7 +101,7 @@ public final class ShardSlots {
             } else {
                 epochs.put(slot, grant.epoch());
                 if (interrupted) {
-                    states.set(slot, SlotState.LOADING);
+                    states.put(slot, SlotState.LOADING);
                 }
             }
         }
@@ -84,14 +110,14 @@ public final class ShardSlots {
 
     public void markLoaded(Set<Integer> slots) {
         for (int slot : slots) {
-            states.set(slot, SlotState.HELD);
+            states.put(slot, SlotState.HELD);
         }
     }
 
     public void markLost(Iterable<Integer> slots) {
         for (int slot : slots) {
             epochs.remove(slot);
-            states.set(slot, SlotState.NOT_HELD);
+            states.remove(slot);
         }
     }
 }

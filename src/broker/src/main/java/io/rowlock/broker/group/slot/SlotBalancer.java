@@ -1,6 +1,5 @@
 package io.rowlock.broker.group.slot;
 
-import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.SlotHolder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,24 +21,24 @@ public final class SlotBalancer {
     private SlotBalancer() {}
 
     /** Returns each node's number of slots. The nodes with the lowest ids get the remainder. */
-    public static Map<Integer, Integer> quotas(Set<Integer> nodes) {
+    public static Map<Integer, Integer> quotas(Set<Integer> nodes, int slots) {
         Map<Integer, Integer> shares = new HashMap<>();
-        int extra = nodes.isEmpty() ? 0 : GroupSlots.COUNT % nodes.size();
+        int extra = nodes.isEmpty() ? 0 : slots % nodes.size();
         for (int node : new TreeSet<>(nodes)) {
-            shares.put(node, GroupSlots.COUNT / nodes.size() + (shares.size() < extra ? 1 : 0));
+            shares.put(node, slots / nodes.size() + (shares.size() < extra ? 1 : 0));
         }
         return shares;
     }
 
     /**
-     * Returns the slots for {@code self} to take, from the free slots and other nodes' excess. Returns none if it is
-     * not in {@code active} or has its quota.
+     * Returns the indexes in {@code holders} of the slots for {@code self} to take, from the free slots and other nodes'
+     * excess. Returns none if it is not in {@code active} or has its quota.
      *
      * @param holders of all slots
      * @param free whether no node serves a slot
      */
     static Set<Integer> slotsToTake(int self, Set<Integer> active, List<SlotHolder> holders, IntPredicate free) {
-        Map<Integer, Integer> shares = quotas(active);
+        Map<Integer, Integer> shares = quotas(active, holders.size());
         Map<Integer, List<Integer>> had = new HashMap<>();
         Deque<Integer> pool = new ArrayDeque<>();
         for (int slot = 0; slot < holders.size(); slot++) {

@@ -32,7 +32,7 @@ public final class SlotManager {
 
     private static final System.Logger LOG = System.getLogger(SlotManager.class.getName());
 
-    /** The poll interval. A single node that holds all slots does not poll. */
+    /** The poll interval while slots are moving, or may have changed. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     /** The interval of the isolation check. Detecting isolation takes seconds. */
@@ -79,6 +79,8 @@ public final class SlotManager {
     private boolean pollRequested;
     private boolean releaseRequested;
     private boolean pollScheduled;
+    /** Whether the last poll left nothing to do and nothing to wait for. */
+    private boolean balanced;
     /** Whether the last attempt skipped slots that a write had locked. */
     private boolean waitForLocks;
 
@@ -189,19 +191,22 @@ public final class SlotManager {
         } else if (pollRequested) {
             busy = true;
             pollRequested = false;
+            balanced = false;
             client.call(store::slotHolders, (seen, failure) -> onPolled(nodes, seen, failure));
         } else if (!pollScheduled && !isAlone(nodes)) {
             pollScheduled = true;
             client.schedule(POLL_INTERVAL, () -> {
                 pollScheduled = false;
-                requestPoll();
+                pollRequested |= nodes.slotsMayHaveChanged() || !balanced || nodes.brokerEpoch() != heldBrokerEpoch;
+                runNextStep();
             });
         }
     }
 
     /** Whether this is the only node and holds all slots. Slots then move only after a metadata change. */
     private boolean isAlone(CoordinatorCluster nodes) {
-        return held.size() == GroupSlots.COUNT && nodes.activeNodes().equals(Set.of(nodeId));
+        return held.size() == GroupSlots.countOf(held.keySet())
+                && nodes.activeNodes().equals(Set.of(nodeId));
     }
 
     private void finishStep() {
@@ -269,15 +274,32 @@ public final class SlotManager {
             return;
         }
         Set<Integer> gone = new HashSet<>(held.keySet());
-        gone.removeIf(slot -> seen.get(slot).nodeId() == nodeId);
+        if (GroupSlots.countOf(gone) == seen.size()) {
+            gone.removeIf(slot -> seen.get(slot % seen.size()).nodeId() == nodeId);
+        }
         drop(gone);
         if (nodes.brokerEpoch() != heldBrokerEpoch || hasUnknownGrant(seen)) {
             acquireRequested = true;
             finishStep();
+        } else if (selector.shouldSplit(nodes, seen) && mayTake()) {
+            split(GroupSlots.countFor(nodes.activeNodes().size()));
         } else {
             Map<Integer, Long> wanted = selector.slotsToTake(nodes, seen);
+            balanced = wanted.isEmpty() && selector.isSettled(nodes, seen);
             take(nodes, wanted.isEmpty() || !mayTake() ? Map.of() : wanted);
         }
+    }
+
+    private void split(int count) {
+        client.call(() -> store.splitSlots(count), (done, failure) -> {
+            if (failure == null) {
+                LOG.log(System.Logger.Level.INFO, "Split the group coordinator slots into {0}", count);
+                pollRequested = true;
+            } else {
+                client.recordFailure(failure);
+            }
+            finishStep();
+        });
     }
 
     /** Rate-limits takeovers, so that nodes with briefly different views do not fight over slots in a tight loop. */
@@ -294,7 +316,7 @@ public final class SlotManager {
     /** Whether the store assigns this node a slot or an epoch for which it has no grant. */
     private boolean hasUnknownGrant(List<SlotHolder> seen) {
         for (int slot = 0; slot < seen.size(); slot++) {
-            SlotGrant grant = held.get(slot);
+            SlotGrant grant = held.get(GroupSlots.first(seen.size()) + slot);
             if (seen.get(slot).nodeId() == nodeId
                     && (grant == null || grant.epoch() != seen.get(slot).epoch())) {
                 return true;
@@ -342,7 +364,7 @@ public final class SlotManager {
                 System.Logger.Level.INFO,
                 "Took over {0} of the {1} group coordinator slots",
                 grants.size(),
-                GroupSlots.COUNT);
+                holders.size());
         held.putAll(grants);
         grant();
     }

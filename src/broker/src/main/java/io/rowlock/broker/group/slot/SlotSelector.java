@@ -1,8 +1,10 @@
 package io.rowlock.broker.group.slot;
 
+import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.SlotHolder;
 import io.rowlock.ports.Clock;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,8 +46,22 @@ public final class SlotSelector {
             slots.addAll(orphaned);
         }
         Map<Integer, Long> wanted = new HashMap<>();
-        slots.forEach(slot -> wanted.put(slot, seen.get(slot).epoch()));
+        slots.forEach(slot ->
+                wanted.put(GroupSlots.first(seen.size()) + slot, seen.get(slot).epoch()));
         return wanted;
+    }
+
+    /** Whether the active nodes outnumber the slots, and this node is the one that splits them. */
+    boolean shouldSplit(CoordinatorCluster cluster, List<SlotHolder> seen) {
+        Set<Integer> active = cluster.activeNodes();
+        return GroupSlots.countFor(active.size()) > seen.size()
+                && Collections.min(active) == self
+                && cluster.maySplitSlots();
+    }
+
+    /** Whether time alone can give this node nothing to do. Call it after {@link #slotsToTake}. */
+    boolean isSettled(CoordinatorCluster cluster, List<SlotHolder> seen) {
+        return freeSlots.isEmpty() && seen.stream().noneMatch(SlotHolder::leaseExpired) && !shouldSplit(cluster, seen);
     }
 
     private boolean isFree(CoordinatorCluster cluster, boolean steady, SlotHolder holder) {
@@ -57,6 +73,7 @@ public final class SlotSelector {
 
     private Set<Integer> orphaned(List<SlotHolder> seen, IntPredicate free) {
         long now = clock.monotonicNanos();
+        freeSlots.keySet().removeIf(slot -> slot >= seen.size());
         Set<Integer> orphaned = new HashSet<>();
         for (int slot = 0; slot < seen.size(); slot++) {
             long epoch = seen.get(slot).epoch();

@@ -38,9 +38,18 @@ public interface GroupStore {
     ShareStateStore shares();
 
     /**
-     * Returns the holder of each slot, indexed by slot. It must be cheap, because nodes poll it several times a second.
+     * Returns the holder of each slot, in the order of {@link GroupSlots#all}. It must be cheap, because nodes poll it several times
+     * a second while slots move.
      */
     CompletionStage<List<SlotHolder>> slotHolders();
+
+    /**
+     * Replaces the slots with {@code count} new ones, unless there are that many already. Each new slot has the holder of the slot
+     * that it comes from, under a higher epoch. The holder must acquire and load it. Idempotent.
+     *
+     * @param count a result of {@link GroupSlots#countFor}
+     */
+    CompletionStage<Void> splitSlots(int count);
 
     /**
      * Acquires the node's own slots again, including those of its earlier processes. Each slot gets a new epoch, after

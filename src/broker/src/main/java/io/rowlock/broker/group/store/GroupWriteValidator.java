@@ -53,9 +53,10 @@ public final class GroupWriteValidator {
             throw new IllegalArgumentException("Group id '" + groupId + "' (" + groupId.length()
                     + " characters) exceeds the limit of " + GROUP_ID_BYTES_MAX + " bytes");
         }
-        if (!held.containsKey(GroupSlots.of(groupId))) {
-            throw new IllegalArgumentException("Slot " + GroupSlots.of(groupId) + " of group '" + groupId
-                    + "' is not among the held slots of this write");
+        int slot = GroupSlots.of(groupId, held.keySet());
+        if (!held.containsKey(slot)) {
+            throw new IllegalArgumentException(
+                    "Slot " + slot + " of group '" + groupId + "' is not among the held slots of this write");
         }
     }
 }

@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +52,7 @@ public final class InMemoryGroupStore implements GroupStore {
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
     private final InMemoryTransactionStore transactions;
     private final InMemoryShareStateStore shares = new InMemoryShareStateStore(this);
+    private int slotCount = GroupSlots.COUNT;
     private long lastEpoch;
     /** The floor at the previous call. A higher one shows a new timeline. */
     private long producerIdFloor;
@@ -87,6 +87,7 @@ public final class InMemoryGroupStore implements GroupStore {
         other.offsets.forEach((id, ofGroup) -> offsets.put(id, new HashMap<>(ofGroup)));
         transactions.copyFrom(other.transactions);
         shares.copyFrom(other.shares);
+        slotCount = other.slotCount;
         lastEpoch = other.lastEpoch;
         producerIdFloor = other.producerIdFloor;
     }
@@ -132,8 +133,26 @@ public final class InMemoryGroupStore implements GroupStore {
 
     @Override
     public CompletionStage<List<SlotHolder>> slotHolders() {
-        return inTransaction(() ->
-                IntStream.range(0, GroupSlots.COUNT).mapToObj(this::holder).toList());
+        return inTransaction(
+                () -> GroupSlots.all(slotCount).mapToObj(this::holder).toList());
+    }
+
+    @Override
+    public CompletionStage<Void> splitSlots(int count) {
+        return inTransaction(() -> count > slotCount && split(count)).thenAccept(split -> {});
+    }
+
+    private boolean split(int count) {
+        List<SlotHolder> before =
+                GroupSlots.all(slotCount).mapToObj(this::holder).toList();
+        lastEpoch++;
+        slots.clear();
+        slotCount = count;
+        GroupSlots.all(count).forEach(number -> {
+            SlotHolder parent = before.get(number % before.size());
+            slots.put(number, new Slot(parent.nodeId(), parent.brokerEpoch(), new SlotGrant(lastEpoch, lastEpoch)));
+        });
+        return true;
     }
 
     private SlotHolder holder(int number) {
@@ -165,7 +184,7 @@ public final class InMemoryGroupStore implements GroupStore {
         if (!metadata.isCurrent(nodeId, brokerEpoch)) {
             return taken;
         }
-        for (int number = 0; number < GroupSlots.COUNT; number++) {
+        for (int number : GroupSlots.all(slotCount).toArray()) {
             if (wanted.test(number)) {
                 Slot slot = slots.get(number);
                 lastEpoch++;
@@ -197,7 +216,7 @@ public final class InMemoryGroupStore implements GroupStore {
     public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> wanted) {
         return inTransaction(() -> groups.values().stream()
                 .map(Group::snapshot)
-                .filter(group -> wanted.contains(GroupSlots.of(group.groupId())))
+                .filter(group -> wanted.contains(GroupSlots.of(group.groupId(), wanted)))
                 .toList());
     }
 
@@ -207,7 +226,7 @@ public final class InMemoryGroupStore implements GroupStore {
             GroupWriteValidator.checkGroups(held, given);
             Set<Integer> lost = lost(held);
             for (GroupWrite group : given) {
-                if (!lost.contains(GroupSlots.of(group.groupId()))) {
+                if (!lost.contains(GroupSlots.of(group.groupId(), lost))) {
                     put(group);
                 }
             }
@@ -232,7 +251,7 @@ public final class InMemoryGroupStore implements GroupStore {
             Set<Integer> lost = lost(held);
             Set<UUID> missing = new HashSet<>();
             for (OffsetCommit commit : GroupWriteValidator.lastPerKey(held, commits)) {
-                if (lost.contains(GroupSlots.of(commit.key().groupId()))) {
+                if (lost.contains(GroupSlots.of(commit.key().groupId(), lost))) {
                     continue;
                 }
                 if (storeOffset(commit)) {
@@ -300,7 +319,7 @@ public final class InMemoryGroupStore implements GroupStore {
             keys.forEach(key -> GroupWriteValidator.checkGroup(held, key.groupId()));
             Set<Integer> lost = lost(held);
             for (OffsetKey key : keys) {
-                if (!lost.contains(GroupSlots.of(key.groupId()))) {
+                if (!lost.contains(GroupSlots.of(key.groupId(), lost))) {
                     offsets.getOrDefault(key.groupId(), new HashMap<>()).remove(key);
                     transactions.deletePending(key::equals);
                 }
@@ -315,7 +334,7 @@ public final class InMemoryGroupStore implements GroupStore {
             groupIds.forEach(id -> GroupWriteValidator.checkGroup(held, id));
             Set<Integer> lost = lost(held);
             for (String id : groupIds) {
-                if (!lost.contains(GroupSlots.of(id))) {
+                if (!lost.contains(GroupSlots.of(id, lost))) {
                     groups.remove(id);
                     offsets.remove(id);
                     transactions.deletePending(key -> key.groupId().equals(id));
@@ -332,7 +351,7 @@ public final class InMemoryGroupStore implements GroupStore {
             Set<String> deleted = new HashSet<>();
             for (Group group : List.copyOf(groups.values())) {
                 String id = group.snapshot().groupId();
-                int slot = GroupSlots.of(id);
+                int slot = GroupSlots.of(id, held.keySet());
                 if (!held.containsKey(slot) || lost.contains(slot)) {
                     continue;
                 }

@@ -43,7 +43,7 @@ public final class InMemoryShareStateStore implements ShareStateStore {
             Set<Integer> lost = groups.lost(held);
             startOffsets.forEach((key, offset) -> {
                 Row row = find(key);
-                if (!lost.contains(GroupSlots.of(key.groupId())) && (replace || row == null)) {
+                if (!lost.contains(GroupSlots.of(key.groupId(), lost)) && (replace || row == null)) {
                     putWithNewEpoch(key, row == null ? -1 : row.stored().leaderEpoch(), ShareState.startingAt(offset));
                 }
             });
@@ -75,7 +75,7 @@ public final class InMemoryShareStateStore implements ShareStateStore {
             rows.keySet()
                     .removeIf(key -> groupIds.contains(key.groupId())
                             && topics.test(key.topicId())
-                            && !lost.contains(GroupSlots.of(key.groupId())));
+                            && !lost.contains(GroupSlots.of(key.groupId(), lost)));
             return lost;
         });
     }

@@ -33,7 +33,7 @@ final class InMemoryTransactionStore implements TransactionStore {
 
     @Override
     public CompletionStage<List<TransactionSnapshot>> load(Set<Integer> slots) {
-        return select(each -> slots.contains(GroupSlots.of(each.transactionalId())));
+        return select(each -> slots.contains(GroupSlots.of(each.transactionalId(), slots)));
     }
 
     @Override
@@ -63,7 +63,7 @@ final class InMemoryTransactionStore implements TransactionStore {
                 return Set.copyOf(held.keySet());
             }
             for (TransactionSnapshot each : given) {
-                if (!lost.contains(GroupSlots.of(each.transactionalId()))) {
+                if (!lost.contains(GroupSlots.of(each.transactionalId(), lost))) {
                     put(each);
                 }
             }
@@ -130,7 +130,7 @@ final class InMemoryTransactionStore implements TransactionStore {
 
     private void add(TransactionalOffsets request, int index, PendingResult result) {
         for (OffsetCommit commit : request.offsets()) {
-            if (!result.lostSlots().contains(GroupSlots.of(commit.key().groupId()))) {
+            if (!result.lostSlots().contains(GroupSlots.of(commit.key().groupId(), result.lostSlots()))) {
                 result.accepted().add(index);
                 if (!add(new PendingOffset(request.producerId(), commit, false))) {
                     result.missingTopics().add(commit.key().topicId());

@@ -22,6 +22,7 @@ import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.cluster.store.ReassignmentResult;
 import io.rowlock.broker.cluster.store.RecoveryAssignment;
@@ -71,7 +72,8 @@ class FailureDetectorTest {
             metadata = new MetadataCache(line, time, time, Duration.ofMillis(100));
             IsolatedLeaderDetector silentPeers =
                     new IsolatedLeaderDetector(membership, line, metadata::image, () -> FETCH_MAX_WAIT, time, time);
-            elections = new FailureDetector(membership, line, metadata::image, silentPeers, time, time, random);
+            elections = new FailureDetector(
+                    membership, line, metadata::image, metadata.hints(), silentPeers, time, time, random);
             Wait.result(membership.join());
             metadata.start();
             elections.start();
@@ -233,6 +235,18 @@ class FailureDetectorTest {
     }
 
     @Test
+    void leasesAreCheckedOnlyWhileOneIsOverdue() {
+        Member watcher = new Member(11);
+        watcher.metadata.hints().onRenewal(new PollHints.Renewal(1, false, PollHints.NONE));
+        time.advance(TTL.multipliedBy(3));
+        assertThat(watcher.line.looks).isZero();
+
+        watcher.metadata.hints().onRenewal(new PollHints.Renewal(1, true, PollHints.NONE));
+        time.advance(ONE_CHECK);
+        assertThat(watcher.line.looks).isPositive();
+    }
+
+    @Test
     void theNextIsrMemberLeadsSoonAfterTheLeaseExpires() {
         int epoch = partition(2).leaderEpoch();
         member(1).die();
@@ -326,6 +340,24 @@ class FailureDetectorTest {
         two.elections.onConnectionRefused(1);
 
         assertThat(two.line.peerReports).isZero();
+    }
+
+    @Test
+    void inALargeClusterTheWatchersAndFewOthersReportARefusal() {
+        for (int id = 4; id <= 40; id++) {
+            members.put(id, new Member(id));
+        }
+        member(1).die();
+        for (Member member : members.values()) {
+            member.line.cut = true;
+            member.elections.onConnected(1);
+            member.elections.onConnectionRefused(1);
+        }
+        assertThat(List.of(38, 39, 40)).allMatch(id -> member(id).line.peerReports == 1);
+        assertThat(members.values().stream()
+                        .mapToInt(member -> member.line.peerReports)
+                        .sum())
+                .isBetween(4, 3 + 2 * FailureDetector.RANDOM_REPORTERS);
     }
 
     @Test

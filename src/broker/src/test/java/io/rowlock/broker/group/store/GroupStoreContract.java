@@ -170,6 +170,43 @@ public abstract class GroupStoreContract {
     // Slots
 
     @Test
+    void aSplitRetainsGroupsOffsetsAndHoldersAndFencesOlderWrites() {
+        long brokerEpoch = registered(1);
+        Map<Integer, Long> before = SlotGrant.epochs(acquire(groups(), 1, brokerEpoch, true));
+        UUID topic = topic("t");
+        List<String> ids = List.of("billing", "with\0nul", "\ud83d\ude00", "polygenelubricants");
+        for (String id : ids) {
+            Wait.result(groups().writeGroups(before, List.of(stable(id, Set.of("t"), member("m", null)))));
+            Wait.result(groups().commitOffsets(before, List.of(commit(id, topic, 0, 7))));
+        }
+
+        for (int count : List.of(256, 1_024)) {
+            Wait.result(groups().splitSlots(count));
+            Wait.result(secondGroups().splitSlots(256));
+            assertThat(Wait.result(groups().slotHolders())).hasSize(count).allMatch(holder -> holder.nodeId() == 1);
+            assertThat(lost(groups().commitOffsets(before, List.of(commit("billing", topic, 0, 99)))))
+                    .contains(GroupSlots.of("billing", before.keySet()));
+            Map<Integer, SlotGrant> grants = Wait.result(groups().acquireSlots(1, brokerEpoch));
+            for (String id : ids) {
+                int slot = GroupSlots.of(id, count);
+                assertThat(Objects.requireNonNull(grants.get(slot)).since())
+                        .isGreaterThan(before.get(GroupSlots.of(id, before.keySet())));
+                assertThat(Wait.result(groups().loadGroups(Set.of(slot))))
+                        .contains(stable(id, Set.of("t"), member("m", null)));
+                assertThat(offsetsOf(id)).containsExactly(committed(topic, 0, 7));
+            }
+            before = SlotGrant.epochs(grants);
+        }
+
+        List<OffsetCommit> later = List.of(commit("billing", topic, 0, 8), commit("new", topic, 0, 9));
+        assertThat(lost(groups().commitOffsets(before, later))).isEmpty();
+        assertThat(offsetsOf("billing")).containsExactly(committed(topic, 0, 8));
+        assertThat(Wait.result(groups().loadGroups(Set.of(GroupSlots.of("new", 1_024)))))
+                .extracting(StoredGroup::groupId)
+                .containsExactly("new");
+    }
+
+    @Test
     void theOnlyNodeTakesEverySlot() {
         assertThat(held().keySet()).isEqualTo(slots(0, GroupSlots.COUNT));
     }

@@ -95,6 +95,19 @@ public abstract class TransactionStoreContract {
     }
 
     @Test
+    void anOpenTransactionCommitsItsOffsetsAfterASplit() {
+        begin(1, 5);
+        Wait.result(groups().splitSlots(256));
+        held = SlotGrant.epochs(Wait.result(groups().acquireSlots(1, brokerEpoch)));
+
+        assertThat(Wait.result(groups().transactions().load(Set.of(GroupSlots.of("id-1", 256)))))
+                .containsExactly(state(1, TransactionState.ONGOING));
+        assertThat(add(offsets(1, 6)).accepted()).containsExactly(0);
+        write(1, TransactionState.PREPARE_COMMIT);
+        assertThat(fetch()).containsExactly(6L);
+    }
+
+    @Test
     void storesEveryFieldAndDeletesDeadIds() {
         TransactionSnapshot odd = new TransactionSnapshot(
                 "a\0b",

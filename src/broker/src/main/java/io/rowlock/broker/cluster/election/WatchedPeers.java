@@ -1,4 +1,4 @@
-package io.rowlock.broker.replication;
+package io.rowlock.broker.cluster.election;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
@@ -14,14 +14,14 @@ import java.util.stream.Collectors;
  * <p>Every node has the same number of watchers, and 2 of them suffice to report its failure. The number of connections
  * grows linearly with the cluster.
  */
-final class WatchedPeers {
+public final class WatchedPeers {
 
     /** 2 reporters and 1 spare. */
     static final int COUNT = 3;
 
     private WatchedPeers() {}
 
-    static Set<Integer> of(int self, MetadataImage now) {
+    public static Set<Integer> of(int self, MetadataImage now) {
         return now.nodes().stream()
                 .filter(node -> node.id() != self && node.isServing())
                 .map(NodeInfo::id)
