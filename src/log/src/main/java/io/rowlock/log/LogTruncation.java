@@ -3,6 +3,7 @@ package io.rowlock.log;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
+import io.rowlock.log.file.TruncationMarker;
 import io.rowlock.log.producer.ProducerState;
 import io.rowlock.log.producer.ProducerStateStore;
 import io.rowlock.log.segment.ActiveSegment;
@@ -51,6 +52,7 @@ final class LogTruncation {
     void truncateTo(long offset, LogConfig config) throws IOException {
         SegmentTruncator truncator = new SegmentTruncator(environment, directory, config);
         SegmentTruncator.TruncationPoint point = truncator.findTruncationPoint(contents.view(), offset);
+        TruncationMarker.create(disk, directory);
         // Lower to the segment's base offset: its indexes are rebuilt, and indexes below the recovery point are
         // trusted.
         recoveryPoints.lowerTo(point.segmentBaseOffset(), point.offset());
@@ -65,6 +67,7 @@ final class LogTruncation {
 
     /** As {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset, LogConfig config) throws IOException {
+        TruncationMarker.create(disk, directory);
         // A crash here can leave any prefix of the old log. Deleted segments must not reappear with it.
         removal.renameDeletedSegments();
         recoveryPoints.lowerTo(0, 0);
@@ -79,6 +82,7 @@ final class LogTruncation {
     /** As {@link PartitionLog#rollBackFailedWrite()}. */
     void rollBackFailedWrite(List<ActiveSegment> unfinished, LogConfig config) throws IOException {
         SegmentTruncator truncator = new SegmentTruncator(environment, directory, config);
+        TruncationMarker.create(disk, directory);
         truncator.deleteUnfinished(unfinished);
         LeaderEpochs before = contents.view().epochs();
         apply(truncator.truncateUnpublished(contents.view()));
@@ -97,6 +101,7 @@ final class LogTruncation {
     }
 
     private void finish(LeaderEpochs remaining) throws IOException {
+        TruncationMarker.delete(disk, directory);
         if (sync.takeMetadataUnsynced()) {
             PartitionMetadataFile.sync(disk, directory);
         }

@@ -31,6 +31,7 @@ public final class LogFormats {
 
     public static final String METADATA = LogFiles.METADATA;
     public static final String SYNC_FAILED = LogFiles.SYNC_FAILED;
+    public static final String TRUNCATING = LogFiles.TRUNCATING;
 
     private LogFormats() {}
 

@@ -189,7 +189,7 @@ final class PartitionCheck {
                     -1,
                     -1,
                     "a sync failed here; the next start rewrites the data that may not have reached the disk"));
-        } else if (name.endsWith(".deleted") || name.endsWith(".tmp")) {
+        } else if (name.endsWith(".deleted") || name.endsWith(".tmp") || name.equals(LogFormats.TRUNCATING)) {
             findings.add(Finding.note(file, -1, -1, "a leftover, which the next start removes"));
         } else if (name.endsWith(".cleaned") || name.endsWith(".swap")) {
             findings.add(Finding.note(

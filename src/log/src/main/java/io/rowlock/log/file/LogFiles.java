@@ -16,6 +16,9 @@ public final class LogFiles {
     /** An empty file that records a failed sync. See {@link SyncFailureMarker}. */
     public static final String SYNC_FAILED = "sync-failed";
 
+    /** An empty file that exists during a truncation. See {@link TruncationMarker}. */
+    public static final String TRUNCATING = "truncating";
+
     public static final String DELETED_FILE = ".deleted";
     /** The suffix of a file that compaction is still writing. */
     public static final String CLEANED_FILE = ".cleaned";

@@ -8,6 +8,7 @@ import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.SyncFailureMarker;
+import io.rowlock.log.file.TruncationMarker;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.transaction.AbortedTransaction;
@@ -93,6 +94,9 @@ public final class LogRecovery {
         List<Long> bases = segmentBases(names);
         if (names.contains(LogFiles.SYNC_FAILED)) {
             SyncFailureMarker.rewriteUnsyncedFiles(disk, directory, bases, context.recoveryPoint());
+        }
+        if (names.contains(LogFiles.TRUNCATING)) {
+            TruncationMarker.syncInterrupted(disk, directory, bases);
         }
         boolean haveEpochs = loadEpochs();
         while (bases.size() > 1 && bases.get(1) <= context.logStartOffset()) {
@@ -247,6 +251,7 @@ public final class LogRecovery {
     }
 
     private void truncate(SegmentLoader.Loaded loaded, List<Long> later) throws IOException {
+        TruncationMarker.create(disk, directory);
         // Delete backwards, so that a crash leaves a shorter log and no gap.
         for (int i = later.size() - 1; i >= 0; i--) {
             deleteSegment(later.get(i));
@@ -266,6 +271,7 @@ public final class LogRecovery {
         // Sync now. Otherwise a crash after the next roll could restore the tail in the middle of the log.
         file.sync();
         disk.syncDirectory(directory);
+        TruncationMarker.delete(disk, directory);
     }
 
     /**

@@ -65,7 +65,6 @@ final class JournalSimulation {
     private final List<Replica> replicas = List.of(new Replica(0), new Replica(1), new Replica(2));
     private final Map<String, Long> events = new TreeMap<>();
     private @Nullable JournaledNode node;
-    private boolean truncating;
 
     JournalSimulation(long seed) {
         random = new SimRandom(seed);
@@ -216,9 +215,7 @@ final class JournalSimulation {
     private void truncate(Replica replica, PartitionLog log) throws IOException {
         long offset = Math.max(log.view().logStartOffset(), log.view().logEndOffset() - random.nextInt(8));
         replica.confirmed = Math.min(replica.confirmed, offset);
-        truncating = true;
         log.truncateTo(offset);
-        truncating = false;
         replica.keepBelow(offset);
         replica.epoch++;
         count("truncations", 1);
@@ -281,10 +278,7 @@ final class JournalSimulation {
     }
 
     private void restartMachineOrProcess() {
-        // After a kill, a later power loss could undo the unfinished truncation. The expected batches cannot express
-        // that.
-        if (random.chance(700) || truncating) {
-            truncating = false;
+        if (random.chance(700)) {
             disk.losePower();
         } else {
             disk.killProcess();
