@@ -1,5 +1,6 @@
 package io.rowlock.log;
 
+import io.rowlock.log.compaction.SegmentReplacement;
 import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalCommit;
 import io.rowlock.log.journal.JournaledSegment;
@@ -84,6 +85,14 @@ final class JournalState {
         return holder == null || last == null || last.baseOffset() == activeBaseOffset
                 ? Release.NOTHING
                 : () -> holder.release(last);
+    }
+
+    /** Whether a replay could still write to a segment that {@code replacement} replaces. */
+    boolean hasEntriesFor(SegmentReplacement replacement) {
+        return journal != null
+                && segment != null
+                && replacement.replaces(segment.baseOffset())
+                && journal.hasEntries(segment);
     }
 
     /** Ends the incarnation before a truncation. Blocks on the disk. */

@@ -460,12 +460,12 @@ public final class PartitionLog {
     }
 
     /**
-     * Starts a replacement. Returns false if another is in progress or its segments were deleted; the caller then
-     * discards it.
+     * Starts a replacement. Returns false if another is in progress, its segments were deleted, or the journal still
+     * has entries for one of them; the caller then discards it.
      */
     public boolean beginReplacement(SegmentReplacement replacement) throws LogFailedException {
         health.requireUsable();
-        return removal.beginReplacement(replacement);
+        return !journal.hasEntriesFor(replacement) && removal.beginReplacement(replacement);
     }
 
     /**

@@ -43,6 +43,11 @@ public final class SegmentReplacement {
         return whole ? at : -1;
     }
 
+    /** Whether the segment with this base offset is one of the old segments. */
+    public boolean replaces(long baseOffset) {
+        return old.stream().anyMatch(segment -> segment.baseOffset() == baseOffset);
+    }
+
     /** Returns the old segments for deletion. The producer snapshot at the new segment's base offset is retained. */
     public List<Segment> detachOldSegments() {
         old.get(0).retainSnapshot();

@@ -210,6 +210,11 @@ public final class Journal {
         segment.releaseFile();
     }
 
+    /** Whether a replay could still write to the segment's file. Does not block. */
+    public boolean hasEntries(JournaledSegment segment) {
+        return ring.holds(segment);
+    }
+
     /** Releases the entries of the closed log in {@code directory}. */
     public void release(Path directory) throws IOException {
         JournaledSegment segment = ring.segmentOf(directory);

@@ -9,6 +9,8 @@ import io.rowlock.log.LogFailedException;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.check.DirectoryCheck;
 import io.rowlock.log.check.Finding;
+import io.rowlock.log.compaction.CompactionConfig;
+import io.rowlock.log.compaction.CompactionRun;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
@@ -155,6 +157,28 @@ class JournalTest {
 
         assertThat(log.recoveryPoint()).isEqualTo(3);
         assertThat(pendingBytes()).isZero();
+    }
+
+    @Test
+    void compactionWaitsForTheReleaseOfASegmentThatRolledAtTheRecoveryPoint() throws IOException {
+        PartitionLog log = warmLog(0);
+        appendAndCommit(log);
+        JournaledNode.checkpoint(log);
+        log.roll();
+        int size = log.view().segmentSizeInBytes(0);
+
+        compact(log);
+        assertThat(log.view().segmentSizeInBytes(0)).isEqualTo(size);
+
+        syncFiles(log);
+        compact(log);
+        assertThat(log.view().segmentSizeInBytes(0)).isLessThan(size);
+        assertThat(pendingBytes()).isZero();
+    }
+
+    private void compact(PartitionLog log) throws IOException {
+        CompactionRun.begin(node.environment, log, 0, CompactionConfig.DEFAULT, 1 << 16)
+                .runToEnd();
     }
 
     @Test

@@ -31,6 +31,7 @@ final class JournaledNode {
     static final int SEGMENT_BYTES = 24_000;
     static final JournalConfig CONFIG = new JournalConfig(96 << 10, THRESHOLD);
 
+    final LogEnvironment environment;
     final LogDirectory directory;
     final Journal journal;
     final List<Runnable> upkeep = new ArrayList<>();
@@ -38,8 +39,8 @@ final class JournaledNode {
 
     JournaledNode(Disk disk, Path root, SimRandom random, int openFiles) throws IOException {
         this.random = random;
-        directory = LogDirectory.open(
-                new LogEnvironment(disk, new SimClock(), random, new FileHandleCache(openFiles)), root);
+        environment = new LogEnvironment(disk, new SimClock(), random, new FileHandleCache(openFiles));
+        directory = LogDirectory.open(environment, root);
         journal = directory.configureJournal(CONFIG, 0, upkeep::add);
         journal.enable();
     }
@@ -80,7 +81,15 @@ final class JournaledNode {
     }
 
     static void syncFiles(PartitionLog log) throws IOException {
-        SyncRequest request = Objects.requireNonNull(log.captureSync());
+        run(log, Objects.requireNonNull(log.captureSync()));
+    }
+
+    /** Advances the recovery point to the log end. */
+    static void checkpoint(PartitionLog log) throws IOException {
+        run(log, Objects.requireNonNull(log.captureCheckpoint()));
+    }
+
+    private static void run(PartitionLog log, SyncRequest request) throws IOException {
         request.run();
         log.completeSync(request, null);
     }
