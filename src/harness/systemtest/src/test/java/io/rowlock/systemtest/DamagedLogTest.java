@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +32,9 @@ class DamagedLogTest {
 
     private static final int BATCHES = 3;
 
-    private static final ServerProcess server = Target.current().create("damaged", Map.of());
+    /** Has no journal, because its replay could repair the damaged batch. */
+    private static final ServerProcess server =
+            TestServers.node("damaged", Map.of("rowlock.log.journal-size", "0"), "-Xmx768m");
 
     @RegisterExtension
     static final OutputOnFailure OUTPUT = new OutputOnFailure(server);

@@ -91,6 +91,12 @@ class FullDiskTest {
         server.kill();
         server.start();
         assertEverythingIsThere(server);
+        // That start freed the journal's space. The next one has nothing to free.
+        disk.fill();
+        assertThat(disk.freeBytes()).isLessThan(64 << 10);
+        server.kill();
+        server.start();
+        assertEverythingIsThere(server);
         assertRefused(server, kept);
 
         // Deleting frees space, without any restart.
