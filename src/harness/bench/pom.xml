@@ -31,13 +31,41 @@
     <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <!-- The cluster benchmark runs brokers on the node's stores, without Quarkus. -->
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-broker</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-sql</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.agroal</groupId>
+      <artifactId>agroal-pool</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.parsson</groupId>
+      <artifactId>parsson</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-narayana-jta</artifactId>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The PostgreSQL of a measured cluster, started by the node's own code, but not inside a node. -->
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-node</artifactId>
-      <scope>runtime</scope>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>

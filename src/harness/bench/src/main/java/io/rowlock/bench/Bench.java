@@ -1,6 +1,7 @@
 package io.rowlock.bench;
 
 import io.rowlock.bench.cli.UsageException;
+import io.rowlock.bench.cluster.ClusterBenchmark;
 import io.rowlock.bench.comparison.ComparisonOptions;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.bench.comparison.Tuning;
@@ -30,6 +31,7 @@ public final class Bench {
         String[] rest = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
         try {
             switch (what) {
+                case "cluster" -> ClusterBenchmark.run(rest);
                 case "commit-table-size" -> OffsetTableBenchmark.run(rest);
                 case "compact" -> CompactionBenchmark.run(rest);
                 case "failover" -> FailoverBenchmark.run(rest);
@@ -58,6 +60,7 @@ public final class Bench {
                 OffsetTableBenchmark.USAGE,
                 IdleGroupsBenchmark.USAGE,
                 FailoverBenchmark.USAGE,
+                ClusterBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
