@@ -13,6 +13,7 @@ import io.rowlock.broker.group.epoch.SubscribedTopics;
 import io.rowlock.broker.group.share.ShareGroup;
 import io.rowlock.broker.group.slot.MetadataCoordinatorCluster;
 import io.rowlock.broker.group.store.GroupType;
+import io.rowlock.broker.group.streams.StreamsGroup;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.transaction.TransactionService;
@@ -59,6 +60,7 @@ final class Coordinators {
                 new GroupCoordinator.Ports(
                         ports.clock(), ports.scheduler(), ports.random(), metadata::image, threads.readers()));
         groups.register(GroupType.SHARE, ShareGroup::new);
+        groups.register(GroupType.STREAMS, StreamsGroup::new);
         // The coordinator of a share group computes its lag.
         peers.serve(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()).peerService());
         Supplier<CompletionStage<?>> catchUp = () -> stores.metadata()

@@ -59,6 +59,7 @@ import io.rowlock.broker.api.replicas.ListPartitionReassignmentsHandler;
 import io.rowlock.broker.api.sasl.SaslApis;
 import io.rowlock.broker.api.share.ShareApis;
 import io.rowlock.broker.api.sharegroup.ShareGroupApis;
+import io.rowlock.broker.api.streamsgroup.StreamsGroupApis;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
@@ -272,11 +273,10 @@ final class ServedApis {
                 ApiKey.METADATA,
                 AuthorizationRule.inHandler(),
                 new MetadataHandler(image, config.nodeId(), autoCreation));
+        CreateTopicsHandler createTopics = new CreateTopicsHandler(image, liveSettings, creator, clock, random);
+        StreamsGroupApis.register(apis, coordinators.groups(), createTopics, image);
         serveAdminApi(
-                ApiKey.CREATE_TOPICS,
-                TopicAuthorization.createTopics(),
-                AdminChanges::createTopics,
-                new CreateTopicsHandler(image, liveSettings, creator, clock, random));
+                ApiKey.CREATE_TOPICS, TopicAuthorization.createTopics(), AdminChanges::createTopics, createTopics);
         serveAdminApi(
                 ApiKey.CREATE_PARTITIONS,
                 TopicAuthorization.createPartitions(),

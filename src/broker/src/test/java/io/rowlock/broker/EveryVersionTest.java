@@ -131,6 +131,7 @@ class EveryVersionTest {
                     QuotaTest.SERVED,
                     ShareFetchTest.SERVED,
                     ShareGroupVersionsTest.SERVED,
+                    StreamsGroupApisTest.SERVED,
                     TransactionVersionsTest.SERVED)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());

@@ -10,6 +10,7 @@ import static io.rowlock.broker.security.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.broker.security.acl.AclOperation.READ;
 import static io.rowlock.broker.security.acl.AclOperation.WRITE;
 
+import io.rowlock.broker.group.streams.StreamsRequests;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.security.acl.Permission;
@@ -80,6 +81,7 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPa
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ShareAcknowledgeRequest;
+import io.rowlock.protocol.message.StreamsGroupDescribeRequest;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.UnregisterBrokerRequest;
 import io.rowlock.protocol.message.UpdateFeaturesRequest;
@@ -227,6 +229,13 @@ record GuardedRequests(String topic, UUID topicId, String group) {
             case ALTER_SHARE_GROUP_OFFSETS -> needs(shareGroup().alterOffset(0, 1), onGroup(READ), onTopic(READ));
             case DELETE_SHARE_GROUP_OFFSETS -> needs(shareGroup().deleteOffsets(), onGroup(DELETE), onTopic(READ));
             case DELETE_GROUPS -> needs(new DeleteGroupsRequest().setGroupsNames(List.of(group)), onGroup(DELETE));
+            case STREAMS_GROUP_HEARTBEAT ->
+                needs(
+                        StreamsRequests.join(group, "m", StreamsRequests.stateless(topic)),
+                        onGroup(READ),
+                        onTopic(DESCRIBE));
+            case STREAMS_GROUP_DESCRIBE ->
+                needs(new StreamsGroupDescribeRequest().setGroupIds(List.of(group)), onGroup(DESCRIBE));
             case OFFSET_COMMIT -> needs(commit(version, 7), onGroup(READ), onTopic(READ));
             case OFFSET_FETCH -> needs(fetchOffsets(version), onGroup(DESCRIBE), onTopic(DESCRIBE));
             case OFFSET_DELETE ->

@@ -30,7 +30,17 @@ final class SecuredBroker implements AutoCloseable {
     final BrokerInProcess broker;
 
     SecuredBroker(Path data) throws IOException {
-        broker = new BrokerInProcess(data, store, Durability.FSYNC, Map.of("group.initial.rebalance.delay.ms", "0"));
+        broker = new BrokerInProcess(
+                data,
+                store,
+                Durability.FSYNC,
+                Map.of(
+                        "group.initial.rebalance.delay.ms",
+                        "0",
+                        "group.streams.initial.rebalance.delay.ms",
+                        "0",
+                        "group.streams.assignment.interval.ms",
+                        "0"));
     }
 
     static Acl allow(AclOperation operation, ResourceType type, String name) {

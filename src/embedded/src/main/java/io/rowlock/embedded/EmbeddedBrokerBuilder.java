@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedBrokerBuilder {
 
     /** Kafka's default would delay each group's first rebalance in a test by 3 seconds. */
-    private static final Map<String, String> DEFAULTS = Map.of("group.initial.rebalance.delay.ms", "0");
+    private static final Map<String, String> DEFAULTS =
+            Map.of("group.initial.rebalance.delay.ms", "0", "group.streams.initial.rebalance.delay.ms", "0");
 
     private final Map<String, String> settings = new HashMap<>(DEFAULTS);
     private final List<TopicToCreate> topics = new ArrayList<>();

@@ -83,6 +83,7 @@ final class ClientRequest implements RequestContext, Consumer<ApiMessage>, Respo
             case CREATE_TOPICS -> apiVersion() >= 6;
             case CREATE_PARTITIONS -> apiVersion() >= 3;
             case DELETE_TOPICS -> apiVersion() >= 5;
+            case STREAMS_GROUP_HEARTBEAT -> true;
             default -> false;
         };
         return meter == null || meter.admitMutations(partitions, strict);

@@ -423,6 +423,10 @@ record AdminCalls(ServerProcess server, Admin admin, String topic, String group)
         unknown(admin.deleteStreamsGroups(List.of("no-such")).all());
     }
 
+    void describeStreamsGroups() {
+        unknown(admin.describeStreamsGroups(List.of("no-such")).all());
+    }
+
     private static void unknown(KafkaFuture<?> answer) {
         assertThat(Clients.failure(answer)).isInstanceOf(GroupIdNotFoundException.class);
     }

@@ -18,12 +18,6 @@ final class AdminRefusals {
         Collection<? extends KafkaFuture<?>> on(Admin admin, TopicPartition at);
     }
 
-    private static final Map<String, Call> NEWER_GROUPS = Map.of(
-            "describeStreamsGroups",
-            (admin, at) -> admin.describeStreamsGroups(List.of("any"))
-                    .describedGroups()
-                    .values());
-
     private static final Map<String, Call> SECURITY = Map.of(
             "createDelegationToken",
             (admin, at) -> List.of(admin.createDelegationToken().delegationToken()),
@@ -50,7 +44,7 @@ final class AdminRefusals {
     private AdminRefusals() {}
 
     static Optional<Call> of(String method) {
-        return List.of(NEWER_GROUPS, SECURITY, CONTROLLERS).stream()
+        return List.of(SECURITY, CONTROLLERS).stream()
                 .filter(calls -> calls.containsKey(method))
                 .map(calls -> calls.get(method))
                 .findFirst();

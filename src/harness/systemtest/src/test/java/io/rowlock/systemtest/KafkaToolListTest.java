@@ -95,6 +95,7 @@ class KafkaToolListTest {
         all.put("@compatible", Clients.topic(server, "tools-compatible", 1, Map.of()));
         all.put("@group", group);
         all.put("@queue", queue);
+        all.put("@streams", StreamsGroups.createEmpty(server, topic, directory));
         all.put("@bootstrap", server.bootstrap());
         all.put("@server", "--bootstrap-server " + server.bootstrap());
         all.put(

@@ -21,11 +21,8 @@ final class NotServedApis {
                             ApiKeys.DELETE_SHARE_GROUP_STATE,
                             ApiKeys.READ_SHARE_GROUP_STATE_SUMMARY)),
             entry(
-                    "streams groups (KIP-1071) are not supported; Kafka Streams works with the classic protocol",
-                    List.of(
-                            ApiKeys.STREAMS_GROUP_HEARTBEAT,
-                            ApiKeys.STREAMS_GROUP_DESCRIBE,
-                            ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE)),
+                    "topology descriptions (KIP-1331) need a broker plugin; nodes never request them, so Kafka Streams sends none",
+                    List.of(ApiKeys.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE)),
             entry(
                     "delegation tokens are not supported",
                     List.of(

@@ -30,7 +30,7 @@ import java.util.function.Supplier;
 public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest, CreateTopicsResponse> {
 
     /** The limit of Kafka's controller. It also bounds the transaction of one topic, which is never split. */
-    static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
+    public static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
     private final Supplier<MetadataImage> image;
     private final Supplier<BrokerSettings> settings;

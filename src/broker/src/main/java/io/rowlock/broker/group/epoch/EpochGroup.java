@@ -9,6 +9,7 @@ import io.rowlock.broker.group.model.GroupContext;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.AssignedPartition;
 import io.rowlock.broker.group.store.Bytes;
+import io.rowlock.broker.group.store.CurrentAssignment;
 import io.rowlock.broker.group.store.EpochGroupSnapshot;
 import io.rowlock.broker.group.store.EpochGroupState;
 import io.rowlock.broker.group.store.EpochMemberSnapshot;
@@ -19,6 +20,7 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,13 @@ public abstract class EpochGroup implements Group {
         return members.isHeldByOther(member, partition);
     }
 
+    /** Returns the member's next step towards its target assignment. {@code owned} is as in {@link Reconciler}. */
+    protected CurrentAssignment nextAssignment(EpochMember member, Predicate<AssignedPartition> owned) {
+        return new Reconciler(
+                        owned, partition -> isEligible(member, partition), partition -> isBlocked(member, partition))
+                .next(member.snapshot(), assignmentEpoch());
+    }
+
     /** Returns the unit of assignment that a committed offset belongs to, or null. */
     protected @Nullable AssignedPartition partitionOf(OffsetKey key) {
         TopicInfo topic = context.image().topic(key.topicId());
@@ -153,6 +162,11 @@ public abstract class EpochGroup implements Group {
     public final void requestRebalance(Effects.Builder effects) {
         rebalanceRequested = true;
         effects.requireWrite();
+    }
+
+    /** Postpones the next target assignment. */
+    protected final void delayAssignment(long untilNanos) {
+        target.delay(untilNanos);
     }
 
     /** Whether this node has not yet seen the metadata that the previous coordinator used. Topics may then seem deleted. */
@@ -240,7 +254,7 @@ public abstract class EpochGroup implements Group {
 
     @Override
     public final long bytes() {
-        return members.bytes();
+        return members.bytes() + details().length();
     }
 
     @Override

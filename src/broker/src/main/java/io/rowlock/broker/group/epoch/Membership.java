@@ -106,11 +106,7 @@ public final class Membership {
             return;
         }
         member.subscriptionChanged = false;
-        CurrentAssignment next = new Reconciler(
-                        owned,
-                        partition -> group.isEligible(member, partition),
-                        partition -> group.isBlocked(member, partition))
-                .next(member.snapshot(), group.assignmentEpoch());
+        CurrentAssignment next = group.nextAssignment(member, owned);
         if (next.equals(current)) {
             return;
         }

@@ -16,13 +16,13 @@ import java.util.function.Predicate;
  * @param eligible whether the member subscribes to a partition. The target assignment can be older than its subscription
  * @param blocked whether a partition must wait for another member
  */
-record Reconciler(
+public record Reconciler(
         Predicate<AssignedPartition> owned,
         Predicate<AssignedPartition> eligible,
         Predicate<AssignedPartition> blocked) {
 
     /** Returns the next state, which may equal the present one. */
-    CurrentAssignment next(EpochMemberSnapshot member, int targetEpoch) {
+    public CurrentAssignment next(EpochMemberSnapshot member, int targetEpoch) {
         CurrentAssignment current = member.current();
         boolean stillRevoking = ownsAny(current.revoking());
         SortedMap<AssignedPartition, Integer> assigned = new TreeMap<>();

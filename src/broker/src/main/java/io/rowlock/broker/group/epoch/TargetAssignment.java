@@ -40,6 +40,10 @@ final class TargetAssignment {
         return epoch;
     }
 
+    void delay(long untilNanos) {
+        notBeforeNanos = Math.max(notBeforeNanos, untilNanos);
+    }
+
     /** Computes the assignment, starts to, or sets a deadline for it. Does nothing if it is up to date. */
     void update(Effects.Builder effects) {
         int wanted = group.groupEpoch();

@@ -1,0 +1,63 @@
+package io.rowlock.broker.api.streamsgroup;
+
+import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.group.model.GroupException;
+import io.rowlock.broker.group.streams.StreamsGroup;
+import io.rowlock.broker.group.streams.StreamsHeartbeat;
+import io.rowlock.broker.group.streams.StreamsHeartbeat.Result;
+import io.rowlock.broker.group.streams.StreamsHeartbeat.TopicCreation;
+import io.rowlock.protocol.message.StreamsGroupHeartbeatRequest;
+import io.rowlock.protocol.message.StreamsGroupHeartbeatResponse;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** StreamsGroupHeartbeat, versions 0 and 1: a member joins, renews its session and receives its tasks, or leaves. */
+final class StreamsGroupHeartbeatHandler
+        implements ApiHandler<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse> {
+
+    private final GroupCoordinator coordinator;
+    private final InternalTopicCreator topics;
+    private final Supplier<MetadataImage> image;
+
+    StreamsGroupHeartbeatHandler(
+            GroupCoordinator coordinator, InternalTopicCreator topics, Supplier<MetadataImage> image) {
+        this.coordinator = coordinator;
+        this.topics = topics;
+        this.image = image;
+    }
+
+    @Override
+    public void handle(
+            RequestContext context,
+            StreamsGroupHeartbeatRequest request,
+            Consumer<StreamsGroupHeartbeatResponse> reply) {
+        Consumer<GroupException> reject =
+                rejection -> reply.accept(Result.failure(rejection).response());
+        StreamsHeartbeat heartbeat;
+        try {
+            StreamsGroupApis.checkEnabled(image.get());
+            heartbeat = HeartbeatValidator.validate(context, request);
+        } catch (GroupException e) {
+            reject.accept(e);
+            return;
+        }
+        coordinator.onGroup(
+                request.groupId(),
+                StreamsGroup.resolver(request.groupId(), heartbeat.topology()),
+                context,
+                (group, now) -> group.heartbeat(heartbeat, now, result -> respond(context, result, reply)),
+                reject);
+    }
+
+    /** The response does not wait for the topics. A later one reports the outcome. */
+    private void respond(RequestContext context, Result result, Consumer<StreamsGroupHeartbeatResponse> reply) {
+        TopicCreation creation = result.creation();
+        if (creation != null) {
+            context.execute(() -> topics.create(context, creation));
+        }
+        reply.accept(result.response());
+    }
+}
