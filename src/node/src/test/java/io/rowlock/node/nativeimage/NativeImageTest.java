@@ -42,6 +42,8 @@ class NativeImageTest {
             "io.rowlock.node.* needs .*(RequestTrace|io.rowlock.tracing.\\S+ registered for reflection)",
             // The command frees the memory of HotSpot's compilers. The caller handles its absence.
             "io.rowlock.node.\\S+.trim calls \\S+getPlatformMBeanServer.*",
+            // The field ExtendedOpenOption.DIRECT is registered.
+            "io.rowlock.ports.RealDisk.openForDirectWrites calls java.lang.Class.getField,.*",
             // A glob registers all parts of the script.
             "io.rowlock.sql.InstallScript.part calls \\S+getResourceAsStream.*",
             // embedsOnlyThePostgresOfItsArchitecture covers the archive.
