@@ -1,6 +1,7 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.api.ProducerIdAllocator;
+import io.rowlock.broker.api.group.consumer.ConsumerGroupApis;
 import io.rowlock.broker.api.offsets.ListOffsetsHandler;
 import io.rowlock.broker.api.transaction.TransactionApis;
 import io.rowlock.broker.cluster.MetadataCache;
@@ -36,6 +37,7 @@ final class Coordinators {
     private final GroupCoordinator groups;
     private final TransactionService transactions;
     private final TransactionApis transactionApis;
+    private final ConsumerGroupApis consumerGroupApis;
 
     Coordinators(
             Broker.Config config,
@@ -63,6 +65,8 @@ final class Coordinators {
         groups.register(GroupType.STREAMS, StreamsGroup::new);
         // The coordinator of a share group computes its lag.
         peers.serve(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()).peerService());
+        this.consumerGroupApis =
+                new ConsumerGroupApis(groups, CoordinatorSettings.of(liveSettings), metadata::image, threads.readers());
         Supplier<CompletionStage<?>> catchUp = () -> stores.metadata()
                 .changesSince(metadata.image().version())
                 .thenCompose(latest -> metadata.awaitVersion(latest.version()));
@@ -99,6 +103,10 @@ final class Coordinators {
 
     TransactionService transactions() {
         return transactions;
+    }
+
+    ConsumerGroupApis consumerGroupApis() {
+        return consumerGroupApis;
     }
 
     TransactionApis transactionApis() {

@@ -165,6 +165,7 @@ final class ServedApis {
                         key, AuthorizationRule.peersOnly(), new PeerServiceHandler(service), ListenerKind.PEER));
         coordinators.transactionApis().register(apis);
         ShareGroupApis.register(apis, coordinators.groups(), peerRequests, image);
+        coordinators.consumerGroupApis().register(apis);
         SaslApis.register(apis, authenticator, image, stores.metadata(), new MetadataUpdates(this::applied));
         QuotaApis.register(apis, image, stores.metadata(), new MetadataUpdates(this::applied));
         return apis.build(clusterId, config.nodeId(), image, authorizer);

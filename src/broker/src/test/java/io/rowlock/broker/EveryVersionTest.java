@@ -132,6 +132,7 @@ class EveryVersionTest {
                     ShareFetchTest.SERVED,
                     ShareGroupVersionsTest.SERVED,
                     StreamsGroupApisTest.SERVED,
+                    ConsumerGroupApisTest.SERVED,
                     TransactionVersionsTest.SERVED)
             .flatMap(Set::stream)
             .collect(Collectors.toUnmodifiableSet());

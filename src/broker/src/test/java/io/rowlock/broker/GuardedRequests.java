@@ -27,6 +27,8 @@ import io.rowlock.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir
 import io.rowlock.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
+import io.rowlock.protocol.message.ConsumerGroupDescribeRequest;
+import io.rowlock.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.rowlock.protocol.message.CreateAclsRequest;
 import io.rowlock.protocol.message.CreateAclsRequest.AclCreation;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
@@ -228,6 +230,13 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                 needs(shareGroup().describeOffsets(List.of(0)), onGroup(DESCRIBE), onTopic(DESCRIBE));
             case ALTER_SHARE_GROUP_OFFSETS -> needs(shareGroup().alterOffset(0, 1), onGroup(READ), onTopic(READ));
             case DELETE_SHARE_GROUP_OFFSETS -> needs(shareGroup().deleteOffsets(), onGroup(DELETE), onTopic(READ));
+            case CONSUMER_GROUP_HEARTBEAT ->
+                needs(
+                        new ConsumerGroupHeartbeatRequest().setGroupId(group).setSubscribedTopicNames(List.of(topic)),
+                        onGroup(READ),
+                        onTopic(DESCRIBE));
+            case CONSUMER_GROUP_DESCRIBE ->
+                needs(new ConsumerGroupDescribeRequest().setGroupIds(List.of(group)), onGroup(DESCRIBE));
             case DELETE_GROUPS -> needs(new DeleteGroupsRequest().setGroupsNames(List.of(group)), onGroup(DELETE));
             case STREAMS_GROUP_HEARTBEAT ->
                 needs(

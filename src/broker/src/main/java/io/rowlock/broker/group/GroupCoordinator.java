@@ -42,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -82,6 +83,7 @@ public final class GroupCoordinator {
     }
 
     private final Map<GroupType, Restorer> restorers = new ConcurrentHashMap<>();
+    private final AtomicLong topicChanges = new AtomicLong();
     private final List<GroupShard> shards;
     private final SlotManager slotManager;
     private final int nodeId;
@@ -124,7 +126,13 @@ public final class GroupCoordinator {
 
     /** Notifies the groups that a topic was created or deleted, or got more partitions. */
     public void onTopicsChanged() {
+        topicChanges.incrementAndGet();
         shards.forEach(shard -> shard.owner().execute(shard::onTopicsChanged));
+    }
+
+    /** Returns the number of calls of {@link #onTopicsChanged}. */
+    public long topicChanges() {
+        return topicChanges.get();
     }
 
     private GroupShard shard(int slot) {

@@ -18,6 +18,9 @@ import io.rowlock.broker.group.classic.LeavingMember;
 import io.rowlock.broker.group.classic.SyncCommand;
 import io.rowlock.broker.group.classic.SyncResult;
 import io.rowlock.broker.group.classic.TestMember;
+import io.rowlock.broker.group.consumer.ConsumerGroup;
+import io.rowlock.broker.group.consumer.HeartbeatCommand;
+import io.rowlock.broker.group.consumer.HeartbeatResult;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
@@ -28,11 +31,13 @@ import io.rowlock.broker.group.store.CommittedOffset;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupSnapshot;
+import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.broker.group.store.SlotHolder;
+import io.rowlock.broker.group.store.StoredGroup;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.protocol.ErrorCode;
@@ -50,7 +55,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +113,11 @@ final class CoordinatorFixture {
     /** Whether the process is suspended, as by SIGSTOP. */
     boolean paused;
 
+    /** The node's metadata. */
+    MetadataImage image = MetadataImage.EMPTY;
+
+    Executor workers = Runnable::run;
+
     /** Runs before each start, to add other users of the slots. */
     BiConsumer<GroupCoordinator, List<OwnerExecutor>> beforeStart = (coordinator, owners) -> {};
 
@@ -118,7 +130,6 @@ final class CoordinatorFixture {
     private List<SimOwner> owners = List.of();
     private int shards = 1;
     private @Nullable GroupCoordinator running;
-    private MetadataImage served = MetadataImage.EMPTY;
     private boolean loaded;
     private long brokerEpoch;
     private Map<Integer, Standing> known = Map.of();
@@ -208,8 +219,11 @@ final class CoordinatorFixture {
                 SETTINGS,
                 store,
                 List.<OwnerExecutor>copyOf(fresh),
-                new GroupCoordinator.Ports(new BreakableClock(), scheduler, random, () -> served, Runnable::run),
+                new GroupCoordinator.Ports(
+                        new BreakableClock(), scheduler, random, () -> image, task -> workers.execute(task)),
                 limits);
+        started.register(
+                GroupType.CONSUMER, (stored, context) -> new ConsumerGroup(stored, context, SETTINGS.groups()));
         beforeStart.accept(started, List.copyOf(fresh));
         running = started;
         loaded = false;
@@ -442,6 +456,25 @@ final class CoordinatorFixture {
         return reply;
     }
 
+    void heartbeat(String group, HeartbeatCommand command, Consumer<HeartbeatResult> reply) {
+        coordinator()
+                .onGroup(
+                        group,
+                        ConsumerGroup.resolver(group, command.epoch(), SETTINGS.groups()),
+                        Runnable::run,
+                        (met, now) -> met.heartbeat(command, now, reply),
+                        rejection -> reply.accept(HeartbeatResult.failure(rejection)));
+    }
+
+    /** Reads a group of any type from the store directly, without faults. */
+    @Nullable
+    StoredGroup stored(String group) {
+        return kept.loadGroups(Set.of(GroupSlots.of(group))).toCompletableFuture().join().stream()
+                .filter(each -> each.groupId().equals(group))
+                .findAny()
+                .orElse(null);
+    }
+
     /** A group of one member that has its assignment. */
     MemberClaim member(String group) {
         Reply<JoinResult> joined = join(group, STRANGER);
@@ -590,7 +623,7 @@ final class CoordinatorFixture {
 
     /** Gives the coordinator the store's current metadata. */
     void refreshImage() {
-        served = image();
+        image = image();
         if (running != null) {
             running.onTopicsChanged();
         }

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Wraps a real store in a connection that injects faults. */
@@ -57,6 +58,11 @@ final class FaultyGroupStore implements GroupStore {
     Predicate<OffsetCommit> poison = commit -> false;
     /** Groups whose writes fail with an unexpected exception. */
     Predicate<GroupSnapshot> poisonedGroup = group -> false;
+
+    /** Changes each group write before the store receives it. */
+    UnaryOperator<GroupWrite> rewrite = write -> write;
+    /** Runs after the store has executed a statement with these writes. */
+    Consumer<List<? extends GroupWrite>> onWritten = writes -> {};
 
     /** Whether loading groups throws instead of returning a stage. */
     boolean loadThrows;
@@ -220,7 +226,8 @@ final class FaultyGroupStore implements GroupStore {
                         ? Line.CUT
                         : lineFor(groups.stream().map(GroupWrite::groupId)),
                 "write " + groups.stream().map(GroupWrite::groupId).toList(),
-                () -> store.writeGroups(held, groups));
+                () -> store.writeGroups(held, groups.stream().map(rewrite).toList())
+                        .whenComplete((lost, failure) -> onWritten.accept(groups)));
     }
 
     private static Stream<GroupSnapshot> classic(List<? extends GroupWrite> groups) {

@@ -10,9 +10,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 final class NotServedApis {
     static final Map<String, List<ApiKeys>> BY_REASON = Map.ofEntries(
             entry(
-                    "the consumer group protocol (KIP-848) is not supported; use the classic protocol",
-                    List.of(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.CONSUMER_GROUP_DESCRIBE)),
-            entry(
                     "only Kafka's brokers send these to each other; the state of share groups is stored in PostgreSQL",
                     List.of(
                             ApiKeys.INITIALIZE_SHARE_GROUP_STATE,

@@ -18,6 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClassicGroup implements ClassicProtocol {
 
+    /** The limit on the metadata of all members. */
+    public static final long BYTES_MAX = ClassicGroupMetadata.BYTES_MAX;
+    /** The limit on the protocols of one member. */
+    public static final int PROTOCOLS_MAX = ClassicMember.PROTOCOLS_MAX;
+
     private final ClassicGroupMetadata state;
     private final Rebalance rebalance;
     private final JoinProcessor joining;

@@ -6,10 +6,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A response that does not affect any member's timeouts. */
-record SimpleResponse<A>(Consumer<A> callback, A result, boolean isRejection, Function<ErrorCode, A> failure)
+public record SimpleResponse<A>(Consumer<A> callback, A result, boolean isRejection, Function<ErrorCode, A> failure)
         implements DeferredResponse {
 
-    static SimpleResponse<JoinResult> join(Consumer<JoinResult> callback, JoinResult result) {
+    public static SimpleResponse<JoinResult> join(Consumer<JoinResult> callback, JoinResult result) {
         boolean rejected = result.error() != ErrorCode.NONE;
         return new SimpleResponse<>(callback, result, rejected, error -> JoinResult.failure(error, result.memberId()));
     }

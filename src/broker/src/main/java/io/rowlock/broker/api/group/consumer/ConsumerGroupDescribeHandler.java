@@ -1,0 +1,139 @@
+package io.rowlock.broker.api.group.consumer;
+
+import io.rowlock.broker.api.ApiHandler;
+import io.rowlock.broker.api.FanOut;
+import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.group.GroupRequestStrings;
+import io.rowlock.broker.api.group.ResponseSizeBudget;
+import io.rowlock.broker.api.metadata.AuthorizedOperations;
+import io.rowlock.broker.group.DescribeGroupResult;
+import io.rowlock.broker.group.model.GroupException;
+import io.rowlock.broker.group.store.AssignedPartition;
+import io.rowlock.broker.group.store.EpochGroupSnapshot;
+import io.rowlock.broker.group.store.EpochMemberSnapshot;
+import io.rowlock.broker.group.store.GroupType;
+import io.rowlock.broker.group.store.MemberMetadata;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ConsumerGroupDescribeRequest;
+import io.rowlock.protocol.message.ConsumerGroupDescribeResponse;
+import io.rowlock.protocol.message.ConsumerGroupDescribeResponse.DescribedGroup;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Handles ConsumerGroupDescribe, versions 0 and 1. A group that is requested twice is described once. */
+record ConsumerGroupDescribeHandler(ConsumerGroupApis apis)
+        implements ApiHandler<ConsumerGroupDescribeRequest, ConsumerGroupDescribeResponse> {
+
+    private static final byte CLASSIC_MEMBER = 0;
+    private static final byte CONSUMER_MEMBER = 1;
+
+    /** The estimated size of a member in the response, without its topics. */
+    private static final long MEMBER_BYTES = 512;
+    /** The estimated size of a subscribed topic or a partition. */
+    private static final long ENTRY_BYTES = 64;
+
+    @Override
+    public void handle(
+            RequestContext context,
+            ConsumerGroupDescribeRequest request,
+            Consumer<ConsumerGroupDescribeResponse> reply) {
+        ResponseSizeBudget budget = new ResponseSizeBudget();
+        int operations =
+                request.includeAuthorizedOperations() ? AuthorizedOperations.GROUP : AuthorizedOperations.OMITTED;
+        FanOut.<String, DescribedGroup>collect(
+                new LinkedHashSet<>(request.groupIds()),
+                (groupId, callback) -> {
+                    GroupException rejection = check(groupId);
+                    if (rejection != null) {
+                        callback.accept(failure(groupId, rejection));
+                    } else {
+                        apis.coordinator()
+                                .describe(
+                                        groupId,
+                                        context,
+                                        found -> callback.accept(result(groupId, found, budget, operations)));
+                    }
+                },
+                groups -> reply.accept(new ConsumerGroupDescribeResponse().setGroups(groups)));
+    }
+
+    private @Nullable GroupException check(String groupId) {
+        ErrorCode error = GroupRequestStrings.check(groupId);
+        return error == ErrorCode.NONE ? apis.checkEnabled() : new GroupException(error);
+    }
+
+    private static DescribedGroup result(
+            String groupId, DescribeGroupResult found, ResponseSizeBudget budget, int operations) {
+        if (!(found.group() instanceof EpochGroupSnapshot group) || group.type() != GroupType.CONSUMER) {
+            return failure(groupId, found.rejection(groupId, GroupType.CONSUMER));
+        }
+        if (!budget.tryReserve(group.members().stream()
+                .mapToLong(ConsumerGroupDescribeHandler::bytes)
+                .sum())) {
+            return failure(
+                    groupId,
+                    new GroupException(
+                            ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+                            "The response is full. Describe fewer groups in one request."));
+        }
+        return new DescribedGroup()
+                .setGroupId(groupId)
+                .setGroupState(group.stateName())
+                .setGroupEpoch(group.groupEpoch())
+                .setAssignmentEpoch(group.assignmentEpoch())
+                .setAssignorName(Objects.requireNonNullElse(group.assignor(), ""))
+                .setMembers(group.members().stream()
+                        .map(ConsumerGroupDescribeHandler::member)
+                        .toList())
+                .setAuthorizedOperations(operations);
+    }
+
+    private static long bytes(EpochMemberSnapshot member) {
+        long entries = (long) member.metadata().subscription().topics().size()
+                + member.current().assigned().size()
+                + member.target().size();
+        return MEMBER_BYTES + ENTRY_BYTES * entries;
+    }
+
+    private static DescribedGroup failure(String groupId, GroupException rejection) {
+        return new DescribedGroup()
+                .setGroupId(groupId)
+                .setErrorCode(rejection.error().code())
+                .setErrorMessage(rejection.getMessage());
+    }
+
+    private static ConsumerGroupDescribeResponse.Member member(EpochMemberSnapshot member) {
+        MemberMetadata metadata = member.metadata();
+        SortedSet<AssignedPartition> held =
+                new TreeSet<>(member.current().assigned().keySet());
+        held.addAll(member.current().revoking().keySet());
+        return new ConsumerGroupDescribeResponse.Member()
+                .setMemberId(metadata.memberId())
+                .setInstanceId(metadata.instanceId())
+                .setRackId(metadata.rackId())
+                .setMemberEpoch(member.current().epoch())
+                .setClientId(metadata.clientId())
+                .setClientHost(metadata.clientHost())
+                .setSubscribedTopicNames(List.copyOf(metadata.subscription().topics()))
+                .setSubscribedTopicRegex(
+                        Objects.requireNonNullElse(metadata.subscription().regex(), ""))
+                .setAssignment(assignment(held))
+                .setTargetAssignment(assignment(member.target()))
+                .setMemberType(metadata.isClassic() ? CLASSIC_MEMBER : CONSUMER_MEMBER);
+    }
+
+    private static ConsumerGroupDescribeResponse.Assignment assignment(SortedSet<AssignedPartition> partitions) {
+        return new ConsumerGroupDescribeResponse.Assignment()
+                .setTopicPartitions(AssignedPartition.byTopic(partitions).stream()
+                        .map(topic -> new ConsumerGroupDescribeResponse.TopicPartitions()
+                                .setTopicId(topic.get(0).topicId())
+                                .setTopicName(topic.get(0).name())
+                                .setPartitions(AssignedPartition.indexes(topic)))
+                        .toList());
+    }
+}

@@ -1,0 +1,89 @@
+package io.rowlock.broker.api.group.consumer;
+
+import io.rowlock.broker.api.ClientPatterns;
+import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.group.consumer.TopicMatcher;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Matches the patterns of consumers against the topics. Members with the same pattern share one match. Thread-safe. */
+final class TopicPatterns {
+
+    /** The limit on cached patterns. */
+    private static final int PATTERNS_MAX = 100;
+
+    private record Version(long topicChanges, Access access) {}
+
+    private final Supplier<MetadataImage> image;
+    private final LongSupplier topicChanges;
+    private final Executor workers;
+    private final Map<String, CompletableFuture<SortedSet<String>>> matches = new HashMap<>();
+    private long matchedAt = -1;
+
+    /** @param topicChanges rises after the image has gained or lost a topic */
+    TopicPatterns(Supplier<MetadataImage> image, LongSupplier topicChanges, Executor workers) {
+        this.image = image;
+        this.topicChanges = topicChanges;
+        this.workers = workers;
+    }
+
+    /** Returns the matcher for a request. Call it on the request's event loop. */
+    TopicMatcher matcherFor(RequestContext context) {
+        Version version = new Version(topicChanges.getAsLong(), context.access());
+        return new TopicMatcher() {
+            @Override
+            public Object version() {
+                return version;
+            }
+
+            @Override
+            public CompletionStage<SortedSet<String>> match(String regex) {
+                return allMatches(regex).thenApplyAsync(topics -> describable(topics, context.access()), context);
+            }
+        };
+    }
+
+    private synchronized CompletableFuture<SortedSet<String>> allMatches(String regex) {
+        long now = topicChanges.getAsLong();
+        if (now != matchedAt || matches.size() >= PATTERNS_MAX) {
+            matches.clear();
+            matchedAt = now;
+        }
+        // This form turns a rejection by the executor into a failed stage, which the next call replaces.
+        return matches.compute(
+                regex,
+                (same, cached) -> cached != null && !cached.isCompletedExceptionally()
+                        ? cached
+                        : CompletableFuture.completedFuture(regex).thenApplyAsync(this::find, workers));
+    }
+
+    private SortedSet<String> find(String regex) {
+        Predicate<String> pattern = Objects.requireNonNull(ClientPatterns.compile(regex));
+        return image.get().topics().stream()
+                .map(TopicInfo::name)
+                .filter(pattern)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static SortedSet<String> describable(SortedSet<String> topics, Access access) {
+        Predicate<String> permitted = topic -> access.permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic);
+        return topics.stream().allMatch(permitted)
+                ? topics
+                : topics.stream().filter(permitted).collect(Collectors.toCollection(TreeSet::new));
+    }
+}

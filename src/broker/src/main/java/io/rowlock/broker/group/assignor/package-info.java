@@ -1,0 +1,5 @@
+/** The server-side assignors of consumer groups, as pure functions. */
+@NullMarked
+package io.rowlock.broker.group.assignor;
+
+import org.jspecify.annotations.NullMarked;
