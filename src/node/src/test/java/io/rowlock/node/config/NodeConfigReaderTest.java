@@ -46,6 +46,12 @@ class NodeConfigReaderTest {
     }
 
     @Test
+    void ignoresTheVariablesOfTheCommandLine() {
+        environment.put("ROWLOCK_CLI_BOOTSTRAP_SERVER", "127.0.0.1:19092");
+        assertThat(read().warnings()).isEmpty();
+    }
+
+    @Test
     void theAdministratorJoinsTheSuperUsers() {
         environment.put("ROWLOCK_SECURITY_ADMIN_USERNAME", "admin");
         environment.put("ROWLOCK_SECURITY_ADMIN_PASSWORD", "se,cret");

@@ -184,6 +184,19 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
         assertThat(unregister(2)).isEqualTo(UnregisterResult.NOT_REGISTERED);
     }
 
+    @Test
+    void unregisteringANodeEndsItsCordon() {
+        join(1, 2);
+        Wait.result(store().alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.AllNodes(),
+                (current, overrides) -> new ConfigChange.Decision.Replace(Map.of("cordoned.node.ids", "1,2"))))));
+        shutDown(2);
+        MetadataImage followed = image();
+
+        assertThat(unregister(2)).isEqualTo(UnregisterResult.UNREGISTERED);
+        assertThat(follow(followed).brokerOverrides().allNodes()).isEqualTo(Map.of("cordoned.node.ids", "1"));
+    }
+
     /** The store no longer knows the node's directory, so an empty one would pass for the one with the records. */
     @Test
     void anUnregisteredNodeCannotReturnAsLeader() {

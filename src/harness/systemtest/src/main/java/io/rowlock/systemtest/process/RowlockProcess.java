@@ -115,9 +115,14 @@ public final class RowlockProcess extends ServerProcess {
 
     /** Runs a command such as {@code rebuild} to its end, with this node's settings. */
     public CommandResult run(String... arguments) {
+        return CommandResult.of(commandLine(arguments), "");
+    }
+
+    /** Returns the process's command line, followed by these arguments. */
+    public List<String> commandLine(String... arguments) {
         List<String> command = new ArrayList<>(command());
         command.addAll(List.of(arguments));
-        return CommandResult.of(command, "");
+        return command;
     }
 
     @Override

@@ -49,8 +49,7 @@ public final class ClusterCommand extends ClientCommand {
                     .with(
                             "underReplicated",
                             partitions.stream()
-                                    .filter(each ->
-                                            each.isr().size() < each.replicas().size())
+                                    .filter(Topics.Partition::isUnderReplicated)
                                     .count())
                     .with("throttle", state.throttle() == Long.MAX_VALUE ? null : state.throttle())
                     .with("nodes", describeNodes(state, partitions))

@@ -67,8 +67,7 @@ final class Mover {
     /** Starts further moves. Returns false if the plan is complete or outdated. */
     private boolean advance(MovePlan plan, Set<Move> waiting) {
         ClusterState state = ClusterState.read(session);
-        if (!state.cordoned().equals(plan.state().cordoned())
-                && waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()))) {
+        if (waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()))) {
             return false;
         }
         boolean complete =

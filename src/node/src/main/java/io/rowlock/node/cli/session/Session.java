@@ -103,10 +103,15 @@ public final class Session implements AutoCloseable {
 
     /** Like {@link #call}, for a response that holds only errors. */
     public <R extends ApiMessage> void execute(ApiMessage request, Class<R> type, Consumer<R> check) {
-        call(request, type, response -> {
+        call(request, type, checking(check));
+    }
+
+    /** Returns a reader that only checks a response. */
+    public static <R> Function<R, R> checking(Consumer<R> check) {
+        return response -> {
             check.accept(response);
             return response;
-        });
+        };
     }
 
     /** Repeats an operation that fails with {@link Reason#UNAVAILABLE}, until the timeout. A wrong address fails at once. */

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,12 @@ public final class Topics {
             @Nullable Integer leader,
             List<Integer> replicas,
             List<Integer> isr,
-            List<Integer> offline) {}
+            List<Integer> offline) {
+
+        public boolean isUnderReplicated() {
+            return isr.size() < replicas.size();
+        }
+    }
 
     /** Returns the partitions of every topic that the user may describe, in order. */
     public static Map<String, List<Partition>> all(Session session) {
@@ -45,9 +51,26 @@ public final class Topics {
         return describe(session, names, false, true);
     }
 
-    /** Returns a topic's partitions. The cluster creates the topic if its settings allow that. */
+    /** Returns a topic's partitions. For an unknown topic it returns none, and the cluster creates it if its settings allow that. */
     public static List<Partition> createIfAllowed(Session session, String name) {
-        return flatten(describe(session, List.of(name), true, false));
+        return flatten(describe(session, List.of(name), true, true));
+    }
+
+    /**
+     * Returns some partitions of a topic. Fails if one does not exist.
+     *
+     * @param indexes null for all
+     */
+    public static List<Partition> select(String topic, List<Partition> all, @Nullable List<Integer> indexes) {
+        for (int index : Objects.requireNonNullElse(indexes, List.<Integer>of())) {
+            if (index < 0 || index >= all.size()) {
+                throw CommandException.failed("The topic " + topic + " has no partition " + index
+                        + ": its partitions are 0 to " + (all.size() - 1) + ".");
+            }
+        }
+        return all.stream()
+                .filter(each -> indexes == null || indexes.contains(each.id().partition()))
+                .toList();
     }
 
     public static List<Partition> flatten(Map<String, List<Partition>> topics) {

@@ -1,6 +1,7 @@
 package io.rowlock.node.cli.terminal;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The option of a destructive command that skips its question. */
@@ -12,8 +13,12 @@ public final class Confirmation {
             description = "Do not ask for confirmation.")
     boolean yes;
 
-    public boolean isGiven() {
-        return yes;
+    /** Shows the planned changes on standard error, and returns only if the user agrees. */
+    public void require(Terminal terminal, List<Row> changes, String question) {
+        if (!yes) {
+            Tables.table(changes).lines().forEach(terminal::note);
+            terminal.confirm(question);
+        }
     }
 
     /** Returns only if the user agrees. */

@@ -40,11 +40,6 @@ public final class Output {
         print((json ? row.toJson() : Escapes.visible(sentence)) + "\n");
     }
 
-    /** Shows the planned changes on standard error, before a question. */
-    public void preview(List<Row> rows) {
-        Tables.table(rows).lines().forEach(terminal::note);
-    }
-
     /** Returns "1 record" or "2 records". */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");

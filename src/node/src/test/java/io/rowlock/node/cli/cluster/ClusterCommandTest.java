@@ -7,6 +7,7 @@ import io.rowlock.broker.ClusterInProcess;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.node.cli.CommandRun;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,6 +82,7 @@ class ClusterCommandTest {
     }
 
     @Test
+    @LongTier
     void aRebalanceResumesAfterAnInterruptAndARestartAndLosesNoRecord() throws Exception {
         TopicInfo topic = cluster.create(8, List.of(1, 2), Map.of(OWN_REPLICAS, "0:1"));
         ConfigResource node1 = new ConfigResource(ConfigResource.Type.BROKER, "1");

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.cli.group;
+
+import org.jspecify.annotations.NullMarked;

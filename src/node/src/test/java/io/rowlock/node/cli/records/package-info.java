@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.cli.records;
+
+import org.jspecify.annotations.NullMarked;

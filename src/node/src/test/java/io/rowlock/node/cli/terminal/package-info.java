@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.cli.terminal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,114 @@
+package io.rowlock.node.cli.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.node.cli.OnOneNode;
+import io.rowlock.testkit.port.FreePorts;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TopicCommandTest extends OnOneNode {
+
+    @Test
+    void createsDescribesAltersAndDeletes() {
+        assertThat(run("topic create orders -p 2 -c retention.ms=60000 -c cleanup.policy=compact,delete"))
+                .isEqualTo("Created the topic orders.\n");
+        command().input("a\nb\n").run("produce orders -p 1 -k key");
+        run("topic alter orders --partitions 3 --config segment.ms=3600000 --delete-config retention.ms --yes");
+
+        assertThat(run("topic describe orders")).isEqualTo("""
+                TOPIC               orders
+                PARTITION-COUNT     3
+                REPLICATION-FACTOR  1
+                LEADERLESS          0
+                UNDER-REPLICATED    0
+
+                PARTITION  LEADER  REPLICAS  ISR  START-OFFSET  END-OFFSET
+                0          1       1         1    0             0
+                1          1       1         1    0             2
+                2          1       1         1    0             0
+
+                CONFIG          VALUE           SOURCE
+                cleanup.policy  compact,delete  topic
+                segment.ms      3600000         topic
+                """);
+        assertThat(command().run("topic describe orders --all-configs --json").column("configs", "config"))
+                .contains("retention.ms");
+        assertThat(run("topic --json list"))
+                .contains("{\"topic\":\"orders\",\"partitionCount\":3,\"replicationFactor\":1,");
+
+        run("topic delete orders --yes");
+        assertThat(run("topic list")).doesNotContain("orders");
+    }
+
+    @Test
+    void deletesOnlyAfterConfirmation() {
+        run("topic create precious");
+
+        assertThat(fail(2, "topic delete precious")).contains("confirm with --yes");
+        assertThat(command().typing("").start("topic delete precious").expect(1).err())
+                .contains("[y/N]", "Nothing was changed.");
+        assertThat(fail(1, "topic delete precious misspelled --yes")).contains("The topic misspelled does not exist");
+        assertThat(fail(2, "topic alter precious -p 2 -c retention.ms=1")).contains("cannot be removed");
+        assertThat(run("topic describe precious"))
+                .contains("PARTITION-COUNT     1")
+                .doesNotContain("retention.ms");
+
+        assertThat(command().typing("y").run("topic delete precious").out()).isEqualTo("Deleted the topic precious.\n");
+    }
+
+    @Test
+    void createsAnExistingTopicOnlyIfAllowed() {
+        run("topic create twice");
+
+        assertThat(fail(1, "topic create twice")).contains("TOPIC_ALREADY_EXISTS");
+        assertThat(run("topic create twice --if-not-exists --json"))
+                .isEqualTo("{\"topic\":\"twice\",\"created\":false}\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | topic create a/b                           | INVALID_TOPIC
+            1 | topic create wide -r 2                     | INVALID_REPLICATION_FACTOR
+            1 | topic create odd -c retention.msec=1       | retention.msec
+            1 | topic describe missing                     | does not exist
+            2 | topic alter missing                        | nothing to change
+            2 | topic create                               | See rowlock topic create --help.
+            2 | topic list extra                           | extra
+            2 | topic                                      | Missing required subcommand
+            2 | topic list --timeout soon                  | such as 30s
+            2 | topic list -b no-port                      | use host:port
+            2 | topic list --command-config missing.config | cannot be read
+            """)
+    void explainsAFailure(int exitCode, String line, String message) {
+        assertThat(fail(exitCode, line)).contains(message).doesNotContain("\tat ");
+    }
+
+    @Test
+    void failsAtOnceIfNoBootstrapServerListens() {
+        String unused = "127.0.0.1:" + FreePorts.take();
+
+        assertThat(fail(3, "topic list --timeout 1h -b", unused))
+                .contains(unused, "Check --bootstrap-server")
+                .hasLineCount(1);
+        run("topic list -b", unused + "," + bootstrap());
+    }
+
+    @Test
+    void everyCommandHasHelpAndCompletion() {
+        for (String line : List.of(
+                "topic create",
+                "produce",
+                "consume",
+                "group reset-offsets",
+                "user create",
+                "acl delete",
+                "cluster drain")) {
+            assertThat(run(line + " --help")).contains("Usage: rowlock " + line, "--bootstrap-server");
+        }
+        assertThat(run("consume --help")).contains("%p partition", "'%s\\n'");
+        assertThat(run("completion")).contains("complete -F _complete_rowlock", "reset-offsets", "--max-moves");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.rowlock.node.cli.topic;
+
+import org.jspecify.annotations.NullMarked;
