@@ -12,6 +12,7 @@ import io.quarkus.deployment.builditem.RunTimeConfigurationDefaultBuildItem;
 import io.quarkus.smallrye.reactivemessaging.deployment.items.ConnectorManagedChannelBuildItem;
 import io.rowlock.connector.config.ConnectorAttributes;
 import io.rowlock.quarkus.runtime.CompanionProducer;
+import io.rowlock.quarkus.runtime.ExtensionDefaults;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -45,6 +46,11 @@ public class RowlockProcessor {
         return UnremovableBeanBuildItem.beanTypes(
                 DotName.createSimple(ObjectMapper.class),
                 DotName.createSimple("io.quarkus.tls.TlsConfigurationRegistry"));
+    }
+
+    @BuildStep
+    AdditionalBeanBuildItem channelDefaults() {
+        return AdditionalBeanBuildItem.unremovableOf(ExtensionDefaults.class);
     }
 
     @BuildStep(onlyIf = IsTest.class)
