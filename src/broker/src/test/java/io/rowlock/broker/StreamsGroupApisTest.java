@@ -7,10 +7,15 @@ import static io.rowlock.broker.group.streams.StreamsRequests.statuses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.group.streams.StreamsRequests;
 import io.rowlock.broker.group.streams.StreamsStatus;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.JoinGroupRequest;
@@ -221,6 +226,33 @@ class StreamsGroupApisTest {
                 ApiKey.OFFSET_FETCH, 7, requests.of(ApiKey.OFFSET_FETCH, 7).request());
         assertThat(fetched.topics().get(0).partitions().get(0).committedOffset())
                 .isEqualTo(42);
+    }
+
+    @Test
+    void aMemberRetainsItsTasksThroughARestartOfTheNode(@TempDir Path data) throws IOException {
+        InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
+        InMemoryGroupStore stored = new InMemoryGroupStore(store, new SystemClock());
+        Map<String, String> settings = Map.of("group.streams.initial.rebalance.delay.ms", "0");
+        StreamsGroupHeartbeatResponse joined;
+        try (BrokerInProcess node = new BrokerInProcess(data, store, stored, Durability.ASYNC, settings);
+                BrokerClient member = new BrokerClient(node)) {
+            member.create(SOURCE, 2, Map.of());
+            joined = sendWhenLoaded(member, join());
+        }
+        try (BrokerInProcess node = new BrokerInProcess(data, store, stored, Durability.ASYNC, settings);
+                BrokerClient member = new BrokerClient(node)) {
+            StreamsGroupHeartbeatResponse response = sendWhenLoaded(member, beat(joined.memberEpoch()));
+            assertThat(response.memberEpoch()).isEqualTo(joined.memberEpoch());
+            assertThat(StreamsRequests.tasks(response)).hasSize(2).isEqualTo(StreamsRequests.tasks(joined));
+        }
+    }
+
+    private static StreamsGroupHeartbeatResponse sendWhenLoaded(
+            BrokerClient member, StreamsGroupHeartbeatRequest request) {
+        return Wait.await("an accepted heartbeat")
+                .until(
+                        () -> (StreamsGroupHeartbeatResponse) member.ask(ApiKey.STREAMS_GROUP_HEARTBEAT, 1, request),
+                        response -> response.errorCode() == ErrorCode.NONE.code());
     }
 
     private ErrorCode joinClassic() throws IOException {

@@ -1,6 +1,5 @@
 package io.rowlock.broker.group.streams;
 
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -12,12 +11,11 @@ import io.rowlock.protocol.message.StreamsGroupHeartbeatRequest;
 final class StoredFields {
 
     private static final short VERSION = 0;
-    private static final ByteBufAllocator HEAP = new UnpooledByteBufAllocator(false);
 
     private StoredFields() {}
 
     static Bytes encode(StreamsGroupHeartbeatRequest fields) {
-        MessageWriter out = new MessageWriter(HEAP);
+        MessageWriter out = new MessageWriter(new UnpooledByteBufAllocator(false));
         try {
             fields.write(out, VERSION);
             return Bytes.of(ByteBufUtil.getBytes(out.buffer()));
