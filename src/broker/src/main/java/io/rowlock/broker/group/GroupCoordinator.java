@@ -19,6 +19,7 @@ import io.rowlock.broker.group.slot.SlotState;
 import io.rowlock.broker.group.store.ClassicGroupState;
 import io.rowlock.broker.group.store.CommittedOffsetQuery;
 import io.rowlock.broker.group.store.EpochGroupSnapshot;
+import io.rowlock.broker.group.store.EpochGroupState;
 import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.GroupType;
@@ -47,6 +48,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -296,9 +298,11 @@ public final class GroupCoordinator {
                 .join()
                 .groups()
                 .forEach(group -> phases.merge(group.state(), 1, Integer::sum));
-        for (ClassicGroupState phase : ClassicGroupState.values()) {
-            sink.value(BrokerMetrics.GROUPS, phases.getOrDefault(phase.displayName(), 0), phase.displayName());
-        }
+        Stream.concat(
+                        Stream.of(ClassicGroupState.values()).map(ClassicGroupState::displayName),
+                        Stream.of(EpochGroupState.values()).map(EpochGroupState::displayName))
+                .distinct()
+                .forEach(state -> sink.value(BrokerMetrics.GROUPS, phases.getOrDefault(state, 0), state));
     }
 
     private static GroupListResult merge(AtomicReferenceArray<GroupListResult> parts) {

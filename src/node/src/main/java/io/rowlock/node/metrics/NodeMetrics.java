@@ -20,17 +20,25 @@ public final class NodeMetrics {
             "rowlock_sql_connections", "Active and idle PostgreSQL connections by connection pool", "pool", "state");
     public static final Metric GROUP_LAG = Metric.gauge(
             "rowlock_group_lag_records",
-            "Consumer lag in records by group and topic, for groups that this node"
+            "Lag in records by group and topic, for groups of any type that this node"
                     + " coordinates. Only the 200 largest values, as of the previous scrape",
             "group",
             "topic");
+    public static final Metric GROUPS_BY_TYPE = Metric.gauge(
+            "rowlock_groups_by_type",
+            "Groups that this node coordinates, by type: classic, consumer, share or streams. As of the previous scrape",
+            "type");
+    public static final Metric GROUP_MEMBERS = Metric.gauge(
+            "rowlock_group_members",
+            "Members of groups that this node coordinates, by group type. As of the previous scrape",
+            "type");
 
     private NodeMetrics() {}
 
     /** All of them. */
     public static List<Metric> all() {
         return Stream.concat(
-                        Stream.of(INFO, SQL_TIMES, SQL_ERRORS, SQL_CONNECTIONS, GROUP_LAG),
+                        Stream.of(INFO, SQL_TIMES, SQL_ERRORS, SQL_CONNECTIONS, GROUP_LAG, GROUPS_BY_TYPE, GROUP_MEMBERS),
                         BrokerMetrics.all().stream())
                 .toList();
     }

@@ -6,7 +6,7 @@ import io.quarkus.runtime.StartupEvent;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.node.boot.Engine;
 import io.rowlock.node.boot.NodeStatus;
-import io.rowlock.node.group.GroupLagMetrics;
+import io.rowlock.node.group.StoredGroupMetrics;
 import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.PostgresMetadataStore;
 import io.rowlock.node.metrics.NodeMetrics;
@@ -25,19 +25,19 @@ public class NodeCollector extends Collector {
     private final Engine engine;
     private final PostgresMetadataStore metadata;
     private final PostgresGroupStore groups;
-    private final GroupLagMetrics lag;
+    private final StoredGroupMetrics storedGroups;
 
     NodeCollector(
             NodeStatus status,
             Engine engine,
             PostgresMetadataStore metadata,
             PostgresGroupStore groups,
-            GroupLagMetrics lag) {
+            StoredGroupMetrics storedGroups) {
         this.status = status;
         this.engine = engine;
         this.metadata = metadata;
         this.groups = groups;
-        this.lag = lag;
+        this.storedGroups = storedGroups;
     }
 
     @SuppressWarnings("deprecation") // of its successor, Quarkus would have to make another registry
@@ -59,7 +59,7 @@ public class NodeCollector extends Collector {
                     Integer.toString(member.nodeId()),
                     member.registered().clusterId());
             engine.read(scrape);
-            lag.read(scrape, member.nodeId());
+            storedGroups.read(scrape, member.nodeId());
         }
         return scrape.families();
     }

@@ -1,0 +1,118 @@
+package io.rowlock.node.group;
+
+import io.agroal.api.AgroalDataSource;
+import io.rowlock.broker.group.store.GroupType;
+import io.rowlock.broker.metrics.Metric;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.node.metadata.StoreThreads;
+import io.rowlock.node.metrics.NodeMetrics;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Reports the lag, types and members of this node's groups from PostgreSQL. A scrape returns the previous query's result
+ * and starts the next query. So a scrape never waits, and no query runs without scrapes.
+ */
+@Singleton
+public class StoredGroupMetrics {
+
+    /** Limits the cardinality of the lag metric. */
+    private static final int SERIES_MAX = 200;
+
+    private static final String LAG = """
+            SELECT o.group_id, t.name, sum(greatest(p.high_watermark - o.next_offset - o.completed, 0))::bigint AS lag
+            FROM rowlock.coordinator_slot s
+            JOIN rowlock.consumer_group g USING (slot)
+            JOIN (
+                SELECT group_id, topic_id, partition_index, committed_offset AS next_offset, 0::bigint AS completed
+                FROM rowlock.group_offset
+                UNION ALL
+                SELECT group_id, topic_id, partition_index, start_offset, completed_count FROM rowlock.share_partition
+            ) o USING (group_id)
+            JOIN rowlock.topic t USING (topic_id)
+            JOIN rowlock.partition_progress p USING (topic_id, partition_index)
+            WHERE s.node_id = ? AND o.next_offset >= 0
+            GROUP BY o.group_id, t.name
+            ORDER BY lag DESC, o.group_id, t.name
+            LIMIT\s""" + SERIES_MAX;
+
+    /** Returns a row for each given type, even one without groups. */
+    private static final String COUNTS = """
+            SELECT group_type, count(g.group_id), coalesce(sum(g.members), 0)::bigint
+            FROM (SELECT group_id, group_type, members FROM rowlock.v_groups WHERE coordinator = ?) g
+            RIGHT JOIN unnest(?::text[]) AS types (group_type) USING (group_type)
+            GROUP BY group_type""";
+
+    private record Sample(Metric metric, long value, List<String> labels) {}
+
+    private final AgroalDataSource source;
+    private final StoreThreads thread;
+    private final AtomicBoolean refreshing = new AtomicBoolean();
+    private volatile List<Sample> last = List.of();
+
+    StoredGroupMetrics(AgroalDataSource source) {
+        this.source = source;
+        // The metadata store shares this pool and evicts its broken connections.
+        this.thread = new StoreThreads("group-lag", 1, 1, 1, () -> {});
+    }
+
+    @PreDestroy
+    void close() {
+        thread.close();
+    }
+
+    /** Reports the result of the last query, or nothing if it failed. Thread-safe. */
+    public void read(MetricSink sink, int nodeId) {
+        last.forEach(each -> sink.value(each.metric(), each.value(), each.labels().toArray(String[]::new)));
+        if (refreshing.compareAndSet(false, true)) {
+            thread.call(() -> query(nodeId)).whenComplete((seen, failure) -> {
+                last = failure == null ? seen : List.of();
+                refreshing.set(false);
+            });
+        }
+    }
+
+    private List<Sample> query(int nodeId) throws SQLException {
+        List<Sample> samples = new ArrayList<>();
+        try (Connection connection = source.getConnection()) {
+            addLag(connection, nodeId, samples);
+            addCounts(connection, nodeId, samples);
+        }
+        return samples;
+    }
+
+    private static void addLag(Connection connection, int nodeId, List<Sample> samples) throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(LAG)) {
+            query.setInt(1, nodeId);
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    samples.add(new Sample(
+                            NodeMetrics.GROUP_LAG, rows.getLong(3), List.of(rows.getString(1), rows.getString(2))));
+                }
+            }
+        }
+    }
+
+    private static void addCounts(Connection connection, int nodeId, List<Sample> samples) throws SQLException {
+        Object[] types = Arrays.stream(GroupType.values()).map(GroupType::displayName).toArray();
+        try (PreparedStatement query = connection.prepareStatement(COUNTS)) {
+            query.setInt(1, nodeId);
+            query.setArray(2, connection.createArrayOf("text", types));
+            try (ResultSet rows = query.executeQuery()) {
+                while (rows.next()) {
+                    List<String> type = List.of(rows.getString(1));
+                    samples.add(new Sample(NodeMetrics.GROUPS_BY_TYPE, rows.getLong(2), type));
+                    samples.add(new Sample(NodeMetrics.GROUP_MEMBERS, rows.getLong(3), type));
+                }
+            }
+        }
+    }
+}
