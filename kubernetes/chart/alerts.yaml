@@ -125,17 +125,28 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The lag of group {{ $labels.group }} on {{ $labels.topic }} grows by {{ $value }} records per second"
+      - alert: RowlockDeadLetters
+        expr: increase(rowlock_share_dead_letters_total[15m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Share groups on {{ $labels.instance }} have written dead letters in the last 15 minutes"
+      - alert: RowlockDeadLettersFail
+        expr: rate(rowlock_share_dead_letter_failures_total[2m]) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write dead letters, which stops the affected share-partitions"
       - alert: RowlockTransactionStaysOpen
         expr: rowlock_transaction_oldest_age_seconds > 300
         labels: {severity: warning}
         annotations:
           summary: "A transaction coordinated by {{ $labels.instance }} has been open for {{ $value | humanizeDuration }}, and holds back read_committed consumers"
       - alert: RowlockGroupsDoNotSettle
-        expr: sum by (instance) (rowlock_groups{state=~"PreparingRebalance|CompletingRebalance"}) > 0
+        expr: sum by (instance) (rowlock_groups{state=~"PreparingRebalance|CompletingRebalance|Assigning|Reconciling|NotReady"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "Groups coordinated by {{ $labels.instance }} have been rebalancing for 15 minutes"
+          summary: "Groups coordinated by {{ $labels.instance }} have not settled for 15 minutes"
       - alert: RowlockOutboxFallsBehind
         expr: max by (source) (rowlock_outbox_backlog_age_seconds) > 60
         for: 5m

@@ -167,6 +167,21 @@ spec:
       for: 30m
       labels:
         severity: warning
+    - alert: RowlockDeadLetters
+      annotations:
+        summary: Share groups on {{ $labels.instance }} have written dead letters in
+          the last 15 minutes
+      expr: increase(rowlock_share_dead_letters_total[15m]) > 0
+      labels:
+        severity: warning
+    - alert: RowlockDeadLettersFail
+      annotations:
+        summary: '{{ $labels.instance }} cannot write dead letters, which stops the
+          affected share-partitions'
+      expr: rate(rowlock_share_dead_letter_failures_total[2m]) > 0
+      for: 5m
+      labels:
+        severity: critical
     - alert: RowlockTransactionStaysOpen
       annotations:
         summary: A transaction coordinated by {{ $labels.instance }} has been open for
@@ -176,9 +191,9 @@ spec:
         severity: warning
     - alert: RowlockGroupsDoNotSettle
       annotations:
-        summary: Groups coordinated by {{ $labels.instance }} have been rebalancing
-          for 15 minutes
-      expr: sum by (instance) (rowlock_groups{state=~"PreparingRebalance|CompletingRebalance"})
+        summary: Groups coordinated by {{ $labels.instance }} have not settled for 15
+          minutes
+      expr: sum by (instance) (rowlock_groups{state=~"PreparingRebalance|CompletingRebalance|Assigning|Reconciling|NotReady"})
         > 0
       for: 15m
       labels:

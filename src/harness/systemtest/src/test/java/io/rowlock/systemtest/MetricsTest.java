@@ -15,19 +15,29 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Tests the Prometheus metrics of three nodes after some traffic, and the alerts, dashboards and docs that use them.
+ * Also compares the metrics of groups with the SQL views.
  */
 class MetricsTest {
     private static final int RECORDS = 200;
@@ -125,6 +135,97 @@ class MetricsTest {
         assertThat(seen.sum("rowlock_sql_connections")).isPositive();
         assertThat(seen.sum("rowlock_event_loop_delay_seconds_count")).isPositive();
         assertThat(seen.sum("rowlock_direct_memory_bytes")).isPositive();
+    }
+
+    @Test
+    void theViewsAndMetricsShowAShareGroup() {
+        String jobs = Clients.topic(cluster, "jobs", List.of(List.of(1, 2, 3)), Map.of());
+        String deadLetters = Clients.topic(
+                cluster, "dlq.jobs", List.of(List.of(2, 3, 1)), Map.of("errors.deadletterqueue.group.enable", "true"));
+        configureGroup("workers", "errors.deadletterqueue.topic.name", deadLetters);
+        configureGroup("workers", "share.auto.offset.reset", "earliest");
+        Clients.fill(cluster, Clients.partitions(jobs, 1), 10);
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers", cluster.bootstrap(), "group.id", "workers", "share.acknowledgement.mode", "explicit");
+        try (ShareConsumer<byte[], byte[]> worker =
+                new KafkaShareConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            worker.subscribe(List.of(jobs));
+            Map<Long, AcknowledgeType> failures = Map.of(3L, AcknowledgeType.REJECT, 7L, AcknowledgeType.RELEASE);
+            Set<Long> received = new HashSet<>();
+            Wait.until("the worker has received all records", () -> {
+                for (ConsumerRecord<byte[], byte[]> job : worker.poll(Duration.ofMillis(100))) {
+                    received.add(job.offset());
+                    worker.acknowledge(job, failures.getOrDefault(job.offset(), AcknowledgeType.ACCEPT));
+                }
+                return received.size() == 10;
+            });
+            assertThat(worker.commitSync().values()).containsExactly(Optional.empty());
+            Clients.fill(cluster, Clients.partitions(jobs, 1), 5);
+
+            // Offset 7 and the 5 new records remain.
+            awaitMetrics(Map.of(
+                    "rowlock_group_lag_records{group=workers}", 6,
+                    "rowlock_groups_by_type{type=share}", 1,
+                    "rowlock_group_members{type=share}", 1,
+                    "rowlock_share_dead_letters_total", 1));
+            assertThat(rows("v_share_partitions", "workers", "topic, start_offset, completed_records, high_watermark, lag"))
+                    .containsExactly(jobs + " 7 2 15 6");
+            assertSoleMember("workers", "share", jobs);
+            assertThat(rows("v_group_configs", "workers", "key, value"))
+                    .containsExactly(
+                            "errors.deadletterqueue.topic.name " + deadLetters, "share.auto.offset.reset earliest");
+        }
+    }
+
+    @Test
+    void theViewsAndMetricsShowAGroupWithTheConsumerProtocol() {
+        String orders = Clients.topic(cluster, "orders", List.of(List.of(3, 1, 2)), Map.of());
+        Clients.fill(cluster, Clients.partitions(orders, 1), 10);
+        try (Consumer<byte[], byte[]> consumer = Clients.consumer(
+                cluster, Map.of("group.id", "billing", "group.protocol", "consumer", "auto.offset.reset", "earliest"))) {
+            consumer.subscribe(List.of(orders));
+            Clients.pollCount(consumer, 10);
+            consumer.commitSync();
+            Clients.fill(cluster, Clients.partitions(orders, 1), 5);
+
+            awaitMetrics(Map.of(
+                    "rowlock_group_lag_records{group=billing}", 5,
+                    "rowlock_groups_by_type{type=consumer}", 1,
+                    "rowlock_group_members{type=consumer}", 1));
+            assertThat(rows("v_lag", "billing", "committed_offset, lag")).containsExactly("10 5");
+            assertSoleMember("billing", "consumer", orders);
+        }
+    }
+
+    private static void configureGroup(String groupId, String key, String value) {
+        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
+        try (Admin admin = Clients.admin(cluster)) {
+            Clients.done(admin.incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.GROUP, groupId), List.of(set)))
+                    .all());
+        }
+    }
+
+    private static void awaitMetrics(Map<String, Integer> expected) {
+        Wait.await("the metrics show the group").pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
+            Scraped now = scrape();
+            expected.forEach((series, value) -> assertThat(now.sum(series)).as(series).isEqualTo(value.doubleValue()));
+        });
+    }
+
+    private static void assertSoleMember(String groupId, String type, String subscribed) {
+        assertThat(rows("v_groups", groupId, "group_type, phase, members, generation = assignment_epoch"))
+                .containsExactly(type + " Stable 1 t");
+        assertThat(rows(
+                        "v_group_members",
+                        groupId,
+                        "leads, member_epoch > 0, subscribed_topics, assigned_partitions, assigned_partitions = target_partitions"))
+                .containsExactly("f t {%s} {\"%1$s\": [0]} t".formatted(subscribed));
+    }
+
+    private static List<String> rows(String view, String groupId, String columns) {
+        return cluster.queryText(
+                "SELECT concat_ws(' ', %s) FROM rowlock.%s WHERE group_id = '%s'".formatted(columns, view, groupId));
     }
 
     /** A failure shows the table as it is to be. */
