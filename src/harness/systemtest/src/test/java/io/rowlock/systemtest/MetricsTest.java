@@ -146,7 +146,12 @@ class MetricsTest {
         configureGroup("workers", "share.auto.offset.reset", "earliest");
         Clients.fill(cluster, Clients.partitions(jobs, 1), 10);
         Map<String, Object> config = Map.of(
-                "bootstrap.servers", cluster.bootstrap(), "group.id", "workers", "share.acknowledgement.mode", "explicit");
+                "bootstrap.servers",
+                cluster.bootstrap(),
+                "group.id",
+                "workers",
+                "share.acknowledgement.mode",
+                "explicit");
         try (ShareConsumer<byte[], byte[]> worker =
                 new KafkaShareConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             worker.subscribe(List.of(jobs));
@@ -168,7 +173,10 @@ class MetricsTest {
                     "rowlock_groups_by_type{type=share}", 1,
                     "rowlock_group_members{type=share}", 1,
                     "rowlock_share_dead_letters_total", 1));
-            assertThat(rows("v_share_partitions", "workers", "topic, start_offset, completed_records, high_watermark, lag"))
+            assertThat(rows(
+                            "v_share_partitions",
+                            "workers",
+                            "topic, start_offset, completed_records, high_watermark, lag"))
                     .containsExactly(jobs + " 7 2 15 6");
             assertSoleMember("workers", "share", jobs);
             assertThat(rows("v_group_configs", "workers", "key, value"))
@@ -182,7 +190,8 @@ class MetricsTest {
         String orders = Clients.topic(cluster, "orders", List.of(List.of(3, 1, 2)), Map.of());
         Clients.fill(cluster, Clients.partitions(orders, 1), 10);
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(
-                cluster, Map.of("group.id", "billing", "group.protocol", "consumer", "auto.offset.reset", "earliest"))) {
+                cluster,
+                Map.of("group.id", "billing", "group.protocol", "consumer", "auto.offset.reset", "earliest"))) {
             consumer.subscribe(List.of(orders));
             Clients.pollCount(consumer, 10);
             consumer.commitSync();
@@ -207,19 +216,23 @@ class MetricsTest {
     }
 
     private static void awaitMetrics(Map<String, Integer> expected) {
-        Wait.await("the metrics show the group").pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
-            Scraped now = scrape();
-            expected.forEach((series, value) -> assertThat(now.sum(series)).as(series).isEqualTo(value.doubleValue()));
-        });
+        Wait.await("the metrics show the group")
+                .pollInterval(Duration.ofMillis(200))
+                .untilAsserted(() -> {
+                    Scraped now = scrape();
+                    expected.forEach((series, value) ->
+                            assertThat(now.sum(series)).as(series).isEqualTo(value.doubleValue()));
+                });
     }
 
     private static void assertSoleMember(String groupId, String type, String subscribed) {
         assertThat(rows("v_groups", groupId, "group_type, phase, members, generation = assignment_epoch"))
                 .containsExactly(type + " Stable 1 t");
-        assertThat(rows(
-                        "v_group_members",
-                        groupId,
-                        "leads, member_epoch > 0, subscribed_topics, assigned_partitions, assigned_partitions = target_partitions"))
+        assertThat(
+                        rows(
+                                "v_group_members",
+                                groupId,
+                                "leads, member_epoch > 0, subscribed_topics, assigned_partitions, assigned_partitions = target_partitions"))
                 .containsExactly("f t {%s} {\"%1$s\": [0]} t".formatted(subscribed));
     }
 

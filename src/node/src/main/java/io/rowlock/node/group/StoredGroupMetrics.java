@@ -71,7 +71,8 @@ public class StoredGroupMetrics {
 
     /** Reports the result of the last query, or nothing if it failed. Thread-safe. */
     public void read(MetricSink sink, int nodeId) {
-        last.forEach(each -> sink.value(each.metric(), each.value(), each.labels().toArray(String[]::new)));
+        last.forEach(
+                each -> sink.value(each.metric(), each.value(), each.labels().toArray(String[]::new)));
         if (refreshing.compareAndSet(false, true)) {
             thread.call(() -> query(nodeId)).whenComplete((seen, failure) -> {
                 last = failure == null ? seen : List.of();
@@ -102,7 +103,8 @@ public class StoredGroupMetrics {
     }
 
     private static void addCounts(Connection connection, int nodeId, List<Sample> samples) throws SQLException {
-        Object[] types = Arrays.stream(GroupType.values()).map(GroupType::displayName).toArray();
+        Object[] types =
+                Arrays.stream(GroupType.values()).map(GroupType::displayName).toArray();
         try (PreparedStatement query = connection.prepareStatement(COUNTS)) {
             query.setInt(1, nodeId);
             query.setArray(2, connection.createArrayOf("text", types));

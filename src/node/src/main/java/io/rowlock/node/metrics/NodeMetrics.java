@@ -38,7 +38,8 @@ public final class NodeMetrics {
     /** All of them. */
     public static List<Metric> all() {
         return Stream.concat(
-                        Stream.of(INFO, SQL_TIMES, SQL_ERRORS, SQL_CONNECTIONS, GROUP_LAG, GROUPS_BY_TYPE, GROUP_MEMBERS),
+                        Stream.of(
+                                INFO, SQL_TIMES, SQL_ERRORS, SQL_CONNECTIONS, GROUP_LAG, GROUPS_BY_TYPE, GROUP_MEMBERS),
                         BrokerMetrics.all().stream())
                 .toList();
     }
