@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's consumer with {@code group.protocol=consumer}, alone and beside classic members. */
 @Timeout(180)
+@SuppressWarnings("NullAway.Init")
 class ConsumerProtocolClientsTest {
 
     private static final String GROUP = "billing";

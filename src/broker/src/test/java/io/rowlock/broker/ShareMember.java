@@ -2,7 +2,7 @@ package io.rowlock.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.share.records.Acknowledgement.Type;
+import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ShareAcknowledgeRequest;
@@ -53,7 +53,7 @@ final class ShareMember implements AutoCloseable {
         return opening(group, id, topic).setShareSessionEpoch(epoch++).setMaxWaitMs(120_000);
     }
 
-    static ShareFetchRequest with(ShareFetchRequest request, long first, long last, Type... types) {
+    static ShareFetchRequest with(ShareFetchRequest request, long first, long last, Acknowledgement.Type... types) {
         request.topics()
                 .get(0)
                 .partitions()
@@ -65,8 +65,8 @@ final class ShareMember implements AutoCloseable {
         return request;
     }
 
-    private static List<Byte> ids(Type... types) {
-        return Stream.of(types).map(Type::id).toList();
+    private static List<Byte> ids(Acknowledgement.Type... types) {
+        return Stream.of(types).map(Acknowledgement.Type::id).toList();
     }
 
     ShareFetchResponse send(ShareFetchRequest request) throws IOException {
@@ -97,7 +97,7 @@ final class ShareMember implements AutoCloseable {
                 .collect(Collectors.joining(" "));
     }
 
-    ShareAcknowledgeRequest acknowledgement(long first, long last, Type... types) {
+    ShareAcknowledgeRequest acknowledgement(long first, long last, Acknowledgement.Type... types) {
         var batch = new ShareAcknowledgeRequest.AcknowledgementBatch()
                 .setFirstOffset(first)
                 .setLastOffset(last)
@@ -120,7 +120,7 @@ final class ShareMember implements AutoCloseable {
                         : response.responses().get(0).partitions().get(0).errorCode());
     }
 
-    ErrorCode acknowledge(long first, long last, Type... types) throws IOException {
+    ErrorCode acknowledge(long first, long last, Acknowledgement.Type... types) throws IOException {
         return send(acknowledgement(first, last, types));
     }
 

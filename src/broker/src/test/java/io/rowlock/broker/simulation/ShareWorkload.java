@@ -9,7 +9,7 @@ import io.rowlock.broker.group.store.ShareState;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
-import io.rowlock.broker.share.records.Acknowledgement.Type;
+import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
@@ -84,14 +84,14 @@ final class ShareWorkload implements Invariant {
         return finishing;
     }
 
-    void onAcknowledging(String value, Type type) {
-        if (type == Type.ACCEPT) {
+    void onAcknowledging(String value, Acknowledgement.Type type) {
+        if (type == Acknowledgement.Type.ACCEPT) {
             accepted.add(value);
         }
     }
 
-    void onConfirmed(String value, Type type) {
-        if (type != Type.RELEASE) {
+    void onConfirmed(String value, Acknowledgement.Type type) {
+        if (type != Acknowledgement.Type.RELEASE) {
             confirmedAt.putIfAbsent(value, world.nowMillis());
         }
     }

@@ -1,6 +1,6 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.share.records.Acknowledgement.Type;
+import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.net.peer.ReceivedRecords;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class SimShareConsumer {
     private static final int VERSION = 2;
 
-    private record Decision(String value, Type type) {}
+    private record Decision(String value, Acknowledgement.Type type) {}
 
     private final SimWorld world;
     private final ShareWorkload workload;
@@ -89,11 +89,11 @@ final class SimShareConsumer {
         });
     }
 
-    private Type decide() {
+    private Acknowledgement.Type decide() {
         if (client.random.chance(200)) {
-            return Type.RELEASE;
+            return Acknowledgement.Type.RELEASE;
         }
-        return client.random.chance(150) ? Type.REJECT : Type.ACCEPT;
+        return client.random.chance(150) ? Acknowledgement.Type.REJECT : Acknowledgement.Type.ACCEPT;
     }
 
     private void onResponse(ShareFetchResponse.PartitionData data, Collection<Decision> decisions, long sentAt) {

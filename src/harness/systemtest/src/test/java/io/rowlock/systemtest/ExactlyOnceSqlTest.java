@@ -120,10 +120,8 @@ class ExactlyOnceSqlTest {
     void theFirstOffsetOfAPartitionIsCommittedWithTheTag() {
         awaitCommitted("orders", 3, 0);
 
-        assertThat(Clients.get(admin.listConsumerGroupOffsets("orders").partitionsToOffsetAndMetadata())
-                        .get(new TopicPartition("orders", 3))
-                        .metadata())
-                .isEqualTo("rowlock-sql");
+        assertThat(Clients.get(admin.listConsumerGroupOffsets("orders").partitionsToOffsetAndMetadata()))
+                .containsEntry(new TopicPartition("orders", 3), new OffsetAndMetadata(0, "rowlock-sql"));
     }
 
     @Test

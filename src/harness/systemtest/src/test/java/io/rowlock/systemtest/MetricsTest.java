@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -87,9 +88,10 @@ class MetricsTest {
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(
                 cluster, Map.of("group.id", group, "auto.offset.reset", "earliest", "max.poll.records", 1))) {
             consumer.subscribe(List.of(topic));
-            for (int read = 0; read < RECORDS / 2; ) {
-                read += consumer.poll(Duration.ofMillis(100)).count();
-            }
+            AtomicInteger read = new AtomicInteger();
+            Wait.await("half of the records are read")
+                    .until(() ->
+                            read.addAndGet(consumer.poll(Duration.ofMillis(100)).count()) >= RECORDS / 2);
             // All may have come from one partition, and the other is committed only once it has a position.
             consumer.assignment().forEach(consumer::position);
             consumer.commitSync();

@@ -23,6 +23,7 @@ final class SessionSql {
             "search_path", "rowlock",
             "standard_conforming_strings", "on",
             "array_nulls", "on",
+            "bytea_output", "hex",
             "intervalstyle", "postgres"));
 
     /** These would end idle pooled connections and long migrations. Older servers lack them. */

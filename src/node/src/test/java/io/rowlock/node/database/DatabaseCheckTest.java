@@ -16,6 +16,7 @@ import io.rowlock.node.metadata.TestDatabase;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -103,17 +104,28 @@ class DatabaseCheckTest {
 
     @Test
     void sessionsOverrideTheRolesDefaultsAndTheUrlsOptions() throws Exception {
-        Map<String, List<String>> defaultAndUsed = Map.of(
-                "default_transaction_isolation", List.of("serializable", "read committed"),
-                "synchronous_commit", List.of("remote_write", "on"),
-                "statement_timeout", List.of("1h", "10s"),
-                "lock_timeout", List.of("1ms", "0"),
-                "idle_in_transaction_session_timeout", List.of("0", "5s"),
-                "idle_session_timeout", List.of("1h", "0"),
-                "search_path", List.of("", "rowlock"),
-                "standard_conforming_strings", List.of("off", "on"),
-                "array_nulls", List.of("off", "on"),
-                "DateStyle", List.of("German, MDY", "ISO, MDY"));
+        Map<String, List<String>> defaultAndUsed = new HashMap<>(Map.of(
+                "default_transaction_isolation",
+                List.of("serializable", "read committed"),
+                "synchronous_commit",
+                List.of("remote_write", "on"),
+                "statement_timeout",
+                List.of("1h", "10s"),
+                "lock_timeout",
+                List.of("1ms", "0"),
+                "idle_in_transaction_session_timeout",
+                List.of("0", "5s"),
+                "idle_session_timeout",
+                List.of("1h", "0"),
+                "search_path",
+                List.of("", "rowlock"),
+                "standard_conforming_strings",
+                List.of("off", "on"),
+                "array_nulls",
+                List.of("off", "on"),
+                "DateStyle",
+                List.of("German, MDY", "ISO, MDY")));
+        defaultAndUsed.put("bytea_output", List.of("escape", "hex"));
         for (var setting : defaultAndUsed.entrySet()) {
             alterRole("SET " + setting.getKey() + " = '" + setting.getValue().get(0) + "'");
         }

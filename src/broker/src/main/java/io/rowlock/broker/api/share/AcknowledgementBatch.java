@@ -1,7 +1,6 @@
 package io.rowlock.broker.api.share;
 
 import io.rowlock.broker.share.records.Acknowledgement;
-import io.rowlock.broker.share.records.Acknowledgement.Type;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param types one id for all offsets, or one for each
  */
 record AcknowledgementBatch(long firstOffset, long lastOffset, List<Byte> types) {
-    private static final Type[] BY_ID = Type.values();
+    private static final Acknowledgement.Type[] BY_ID = Acknowledgement.Type.values();
 
     /** Returns a partition's acknowledgements as runs of one type, or null if a batch is invalid. */
     static @Nullable List<Acknowledgement> parse(List<AcknowledgementBatch> batches, boolean renewAllowed) {
-        int highestId = (renewAllowed ? Type.RENEW : Type.REJECT).id();
+        int highestId = (renewAllowed ? Acknowledgement.Type.RENEW : Acknowledgement.Type.REJECT).id();
         List<Acknowledgement> parsed = new ArrayList<>();
         long previousLast = -1;
         for (AcknowledgementBatch batch : batches) {

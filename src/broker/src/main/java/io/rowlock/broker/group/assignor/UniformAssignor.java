@@ -201,7 +201,7 @@ final class UniformAssignor {
     private Map<Integer, SortedSet<AssignedPartition>> targets() {
         Map<Integer, SortedSet<AssignedPartition>> targets = new HashMap<>();
         for (Member member : members) {
-            SortedSet<AssignedPartition> target = new TreeSet<>();
+            NavigableSet<AssignedPartition> target = new TreeSet<>();
             member.partitions.values().forEach(target::addAll);
             targets.put(member.number, target);
         }

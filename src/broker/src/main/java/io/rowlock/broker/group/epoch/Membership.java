@@ -112,7 +112,7 @@ public final class Membership {
         }
         members.update(member, next);
         effects.requireWrite();
-        if (current.revoking().keySet().stream().noneMatch(next.revoking()::containsKey)) {
+        if (Collections.disjoint(current.revoking().keySet(), next.revoking().keySet())) {
             member.cancelRebalanceTimeout();
         }
         if (!next.revoking().isEmpty()) {

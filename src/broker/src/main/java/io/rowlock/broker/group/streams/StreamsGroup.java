@@ -125,7 +125,7 @@ public final class StreamsGroup extends EpochGroup {
     private boolean mayExist(EpochMember member, AssignedPartition unit) {
         return member.current().heldSince(unit) != null
                 || member.current().heldSince(TaskRole.ACTIVE.of(unit)) != null
-                || (isImageBehind() || !resolved().isReady()
+                || ((isImageBehind() || !resolved().isReady())
                         ? topology.subtopology(Task.of(unit).subtopology()) != null
                         : resolved().contains(Task.of(unit)));
     }

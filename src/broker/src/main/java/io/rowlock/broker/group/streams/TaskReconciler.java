@@ -10,8 +10,8 @@ import io.rowlock.broker.group.store.AssignedPartition;
 import io.rowlock.broker.group.store.CurrentAssignment;
 import io.rowlock.broker.group.store.EpochMemberSnapshot;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,7 +45,7 @@ record TaskReconciler(
                 new TreeMap<>(member.current().assigned());
         // A static member can return in a process that has taken some of its reserved tasks.
         assigned.keySet().removeIf(unit -> !isOwned(unit) && isHeldBySibling(unit));
-        SortedSet<AssignedPartition> target = new TreeSet<>(member.snapshot().target());
+        NavigableSet<AssignedPartition> target = new TreeSet<>(member.snapshot().target());
         assigned.keySet().stream()
                 .filter(unit -> STANDBY.isRoleOf(unit) && isTarget(ACTIVE.of(unit)))
                 .forEach(target::add);

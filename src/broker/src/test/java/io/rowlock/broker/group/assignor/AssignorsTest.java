@@ -90,7 +90,7 @@ class AssignorsTest {
         assign("uniform");
         join(2, "2", null, List.of("b"));
         assign("uniform");
-        assertThat(targets.values()).extracting(SortedSet::size).containsExactly(5, 4, 3);
+        assertThat(targets.values()).extracting(Collection::size).containsExactly(5, 4, 3);
     }
 
     @Test

@@ -88,6 +88,7 @@ public final class StreamsRequests {
     public static Map<StreamsStatus, String> statuses(StreamsGroupHeartbeatResponse response) {
         return Objects.requireNonNull(response.status()).stream()
                 .collect(Collectors.toMap(
-                        status -> StreamsStatus.values()[status.statusCode()], status -> status.statusDetail()));
+                        status -> List.of(StreamsStatus.values()).get(status.statusCode()),
+                        status -> status.statusDetail()));
     }
 }

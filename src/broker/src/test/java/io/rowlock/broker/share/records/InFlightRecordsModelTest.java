@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.group.store.ShareState;
 import io.rowlock.broker.group.store.ShareState.RecordState;
-import io.rowlock.broker.share.records.Acknowledgement.Type;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
@@ -139,10 +138,11 @@ class InFlightRecordsModelTest {
             int first = Math.min(OFFSETS - 1, start + random.nextInt(1 + random.nextInt(rules.maxInFlight())));
             int last = Math.min(OFFSETS - 1, first + random.nextInt(4));
             String member = random.nextInt(10) == 0 ? "m0" : at(first).member;
-            Type firstType = Type.values()[random.nextInt(Type.values().length)];
+            List<Acknowledgement.Type> types = List.of(Acknowledgement.Type.values());
+            Acknowledgement.Type firstType = types.get(random.nextInt(types.size()));
             List<Acknowledgement> both = new ArrayList<>(List.of(new Acknowledgement(first, first, firstType)));
             if (last > first) {
-                both.add(new Acknowledgement(first + 1, last, Type.ACCEPT));
+                both.add(new Acknowledgement(first + 1, last, Acknowledgement.Type.ACCEPT));
             }
             boolean valid = model.subList(first, last + 1).stream()
                     .allMatch(offset -> offset.state == RecordState.ACQUIRED && offset.member.equals(member));
@@ -151,7 +151,7 @@ class InFlightRecordsModelTest {
                     .isEqualTo(valid);
             for (int i = first; valid && i <= last; i++) {
                 Offset offset = at(i);
-                switch (i == first ? firstType : Type.ACCEPT) {
+                switch (i == first ? firstType : Acknowledgement.Type.ACCEPT) {
                     case GAP -> offset.state = RecordState.ARCHIVED;
                     case ACCEPT -> offset.state = RecordState.ACKNOWLEDGED;
                     case RELEASE -> unlock(offset, false);

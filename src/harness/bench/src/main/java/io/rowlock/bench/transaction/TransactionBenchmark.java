@@ -65,7 +65,7 @@ public final class TransactionBenchmark {
             compare("1 producer", "commit", target -> new SmallTransactions(target, 1), 1, RUNS);
         }
         if (cases.contains("streams")) {
-            compare("Streams", "record", StreamsCounts::new, 3, RUNS);
+            compare("Streams", "record", StreamsCounts::new, 8, RUNS);
         }
     }
 
