@@ -45,6 +45,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.logging.Level;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a broker in a shared JVM, with a node's stores, connections, listeners and files. It shares only the event loops. */
@@ -73,7 +74,7 @@ final class HostedBroker {
         LogEnvironment environment =
                 new LogEnvironment(new RealDisk(), clock, new SystemRandom(), new FileHandleCache(OPEN_FILES));
         LogDirectory directory = LogDirectory.open(environment, layout.dataDirectory(nodeId));
-        parts.push(directory::close);
+        parts.push(directory);
 
         PostgresAccess database = layout.database();
         Pools pools = Pools.open(database.url(), database.user(), database.password());

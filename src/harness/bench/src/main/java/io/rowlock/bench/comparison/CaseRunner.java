@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,8 +58,9 @@ final class CaseRunner implements AutoCloseable {
     List<String> profile(BenchCase each, double scale) {
         List<String> stacks = new ArrayList<>();
         var unused = run(each, scale, "profile", work -> {
-            stacks.addAll(Profiler.stacks(target, each.name(), work::get));
-            return new double[0];
+            AtomicReference<double[]> measured = new AtomicReference<>(new double[0]);
+            stacks.addAll(Profiler.stacks(target, each.name(), () -> measured.set(work.get())));
+            return Objects.requireNonNull(measured.get());
         });
         return stacks;
     }

@@ -27,9 +27,10 @@ public enum CpuCategory {
 
     /** Counts the samples of each category, in declaration order. Each line holds a stack, a space and a count. */
     public static double[] samples(List<String> stacks) {
-        double[] samples = new double[values().length];
+        List<CpuCategory> all = List.of(values());
+        double[] samples = new double[all.size()];
         for (String line : stacks) {
-            samples[of(line).ordinal()] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
+            samples[all.indexOf(of(line))] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
         }
         return samples;
     }
