@@ -103,7 +103,9 @@ DECLARE
     bytes bigint := coalesce(octet_length(key), 0)::bigint + coalesce(octet_length(value), 0);
     bytes_max bigint := least(coalesce(nullif(current_setting('rowlock.max_record_bytes', true), '')::bigint, 1048576), 8388608);
 BEGIN
-    IF topic IS NULL OR octet_length(topic) > 249 OR topic COLLATE "C" !~ '^[a-zA-Z0-9._-]+$' OR topic IN ('.', '..') THEN
+    -- Trimming the valid bytes is cheaper than a regular expression.
+    IF topic IS NULL OR octet_length(topic) > 249 OR topic IN ('', '.', '..')
+        OR btrim(convert_to(topic, 'UTF8'), 'abcdefghijklmnopqrstuvwxyz._-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ') <> '' THEN
         RAISE EXCEPTION 'Topic name % is invalid: use 1 to 249 ASCII letters, digits, ".", "_" and "-"', quote_nullable(left(topic, 260))
             USING ERRCODE = 'invalid_parameter_value';
     END IF;

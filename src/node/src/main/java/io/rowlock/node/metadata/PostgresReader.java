@@ -127,6 +127,11 @@ final class PostgresReader implements MetadataReader {
         return sql.list(SILENCES, PostgresReader::peerReport);
     }
 
+    @Override
+    public List<PeerReport> silences(int peer) {
+        return sql.list(SILENCES + " WHERE silent = ?", PostgresReader::peerReport, peer);
+    }
+
     private static PeerReport peerReport(ResultSet row) throws SQLException {
         return new PeerReport(
                 row.getInt(1), row.getLong(2), row.getInt(3), row.getLong(4), nodeIds(row, 5), row.getLong(6));

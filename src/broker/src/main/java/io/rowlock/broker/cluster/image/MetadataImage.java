@@ -4,7 +4,6 @@ import io.rowlock.broker.config.BrokerOverrides;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -125,14 +124,6 @@ public final class MetadataImage {
     /** Finds a topic by id, or by name if the id is zero, as in request versions without topic ids. */
     public @Nullable TopicInfo topic(UUID id, String name) {
         return id.equals(NO_ID) ? topic(name) : topic(id);
-    }
-
-    /** The nodes that may hold records: those that are serving or have an assigned replica. */
-    public Set<Integer> nodesWithRecords() {
-        Set<Integer> ids = new HashSet<>();
-        nodes.values().stream().filter(NodeInfo::isServing).forEach(node -> ids.add(node.id()));
-        topicsById.values().forEach(topic -> topic.partitions().forEach(each -> ids.addAll(each.replicas())));
-        return ids;
     }
 
     /** Whether any partition has an empty ISR, as a recovering partition does. */

@@ -39,6 +39,7 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
 
     private final Disk disk;
     private final SeenMarks marks = new SeenMarks();
+    private final ReplicaNodes replicaNodes = new ReplicaNodes();
     private final Path file;
     private volatile @Nullable TimelinePosition latest;
     /** The node ids in the file. */
@@ -194,8 +195,8 @@ public final class LastSeenMetadataFile implements LastSeenMetadata {
     @Override
     public Set<Integer> nodes() {
         MetadataImage followed = image.get();
-        Set<Integer> ids = followed.nodesWithRecords();
-        if (followed.version() == 0 || followed.hasEmptyIsr()) {
+        Set<Integer> ids = replicaNodes.of(followed);
+        if (!ids.containsAll(storedNodes) && (followed.version() == 0 || followed.hasEmptyIsr())) {
             ids.addAll(storedNodes);
         }
         return ids;

@@ -59,6 +59,11 @@ record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReade
     }
 
     @Override
+    public List<PeerReport> silences(int peer) {
+        return rows.silences.stream().filter(report -> report.peer() == peer).toList();
+    }
+
+    @Override
     public List<StoredTopic> topics(Collection<UUID> ids, Collection<String> names) {
         return Stream.concat(
                         ids.stream(),

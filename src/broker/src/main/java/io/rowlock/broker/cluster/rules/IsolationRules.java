@@ -30,7 +30,8 @@ final class IsolationRules {
 
     /** Returns the number of partitions that get another leader. */
     static int moveLeaders(MetadataTransaction tx, int peer) {
-        LeaderIsolation isolation = current(tx, tx.read().nodes()).get(peer);
+        LeaderIsolation isolation =
+                current(tx.read().silences(peer), tx.read().nodes()).get(peer);
         if (isolation == null || !isolation.anyReportersConnected()) {
             return 0;
         }
@@ -42,9 +43,9 @@ final class IsolationRules {
     }
 
     /** The reports that count at this moment, by unreachable node. */
-    static Map<Integer, LeaderIsolation> current(MetadataTransaction tx, Nodes nodes) {
+    static Map<Integer, LeaderIsolation> current(List<PeerReport> reports, Nodes nodes) {
         Map<Integer, Map<Integer, Set<Integer>>> reporters = new HashMap<>();
-        for (PeerReport report : tx.read().silences()) {
+        for (PeerReport report : reports) {
             if (report.isActionable(nodes) && nodes.isActive(report.reporter())) {
                 reporters
                         .computeIfAbsent(report.peer(), any -> new HashMap<>())

@@ -79,7 +79,8 @@ final class LeadershipRules {
             MetadataTransaction tx, ElectionType type, List<PartitionId> partitions) {
         Nodes nodes = tx.read().nodes();
         boolean preferred = type == ElectionType.PREFERRED;
-        Map<Integer, LeaderIsolation> isolations = preferred ? IsolationRules.current(tx, nodes) : Map.of();
+        Map<Integer, LeaderIsolation> isolations =
+                preferred ? IsolationRules.current(tx.read().silences(), nodes) : Map.of();
         Set<PartitionId> recovering = preferred ? Set.of() : tx.read().recovering(partitions);
         ElectionOutcome noCandidate =
                 preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;

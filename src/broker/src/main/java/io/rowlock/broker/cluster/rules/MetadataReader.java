@@ -35,6 +35,9 @@ public interface MetadataReader {
     /** The reports of peers that do not respond. */
     List<PeerReport> silences();
 
+    /** The reports about one such peer. */
+    List<PeerReport> silences(int peer);
+
     /** The topics that have one of these ids, or a name that equals or collides with one of these names. */
     List<StoredTopic> topics(Collection<UUID> ids, Collection<String> names);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.membership.ReplicaNodes;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.IsrChange.Member;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
@@ -97,7 +98,7 @@ public abstract class MovedReplicasContract<S extends MetadataStore & Leadership
         /** Follows the metadata, and so knows topics and settings. */
         void follow() {
             memory.image = look();
-            memory.nodes = memory.image.nodesWithRecords();
+            memory.nodes = new ReplicaNodes().of(memory.image);
         }
 
         void writeSnapshot() {
