@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.rules.MetadataChange.SilenceReported;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
