@@ -29,7 +29,7 @@ final class Leveler {
     /** The nodes from which no move or chain leads to an emptier node. */
     private final boolean[] settled;
 
-    /** For each pair of nodes, the number of the source's items that were tried for the target. */
+    /** For each source and target node, how many of the source's items the search has already examined. */
     private final int[][] tried;
 
     private Leveler(Layout layout, MoveRule rule, Load load) {
