@@ -96,8 +96,8 @@
     <install-plugin.version>3.1.4</install-plugin.version>
     <deploy-plugin.version>3.1.4</deploy-plugin.version>
 
-    <!-- The release that this build must stay compatible with: see docs/contributing/releases.md. -->
-    <release.baseline>${maven.multiModuleProjectDirectory}/src/harness/release/d81aebf</release.baseline>
+    <!-- The releases that this build must stay compatible with: see docs/contributing/releases.md. -->
+    <release.records>${maven.multiModuleProjectDirectory}/src/harness/release</release.records>
 
     <!-- To compile without lint: -Dlint.warnings=-nowarn -Dlint.errorprone=-Xlint:none -->
     <lint.warnings>-Werror</lint.warnings>
@@ -460,11 +460,6 @@
           <artifactId>japicmp-maven-plugin</artifactId>
           <version>${japicmp-plugin.version}</version>
           <configuration>
-            <oldVersion>
-              <file>
-                <path>${release.baseline}/api/${project.artifactId}.jar</path>
-              </file>
-            </oldVersion>
             <newVersion>
               <file>
                 <path>${project.build.directory}/${project.build.finalName}.jar</path>
@@ -490,11 +485,32 @@
           </configuration>
           <executions>
             <execution>
-              <id>released-api-is-kept</id>
+              <id>api-of-d81aebf-is-kept</id>
               <phase>verify</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${release.records}/d81aebf/api/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
+            <execution>
+              <id>api-of-80f7a89e-is-kept</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${release.records}/80f7a89e/api/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
             </execution>
           </executions>
         </plugin>

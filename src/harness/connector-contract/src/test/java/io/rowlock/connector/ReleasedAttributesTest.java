@@ -2,6 +2,10 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
+import io.rowlock.connector.config.GroupAttributes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.connector.config.ConnectorAttributes;
 import io.rowlock.testkit.project.Release;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
@@ -13,10 +17,14 @@ import org.junit.jupiter.api.Test;
 /** Every released connector attribute keeps its direction and its default. */
 class ReleasedAttributesTest {
 
-    @Test
-    void releasedAttributesAreKept() {
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void releasedAttributesAreKept(Release release) {
         List<String> today = new ArrayList<>();
-        for (ConnectorAttribute attribute : ConnectorAttributes.class.getAnnotationsByType(ConnectorAttribute.class)) {
+        List<ConnectorAttribute> attributes = Stream.of(ConnectorAttributes.class, GroupAttributes.class)
+                .flatMap(holder -> Stream.of(holder.getAnnotationsByType(ConnectorAttribute.class)))
+                .toList();
+        for (ConnectorAttribute attribute : attributes) {
             String value = attribute.defaultValue().equals(ConnectorAttribute.NO_VALUE) ? "" : attribute.defaultValue();
             for (Direction direction : List.of(Direction.INCOMING, Direction.OUTGOING)) {
                 if (attribute.direction() == direction || attribute.direction() == Direction.INCOMING_AND_OUTGOING) {
@@ -24,6 +32,6 @@ class ReleasedAttributesTest {
                 }
             }
         }
-        assertThat(today).containsAll(Release.lines("connector-attributes.txt"));
+        assertThat(today).containsAll(release.lines("connector-attributes.txt"));
     }
 }

@@ -2,6 +2,8 @@ package io.rowlock.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
@@ -117,9 +119,10 @@ class KubeletTest {
     }
 
     /** The user's overlay has 4 nodes, so one node has no Service of its own. */
-    @Test
-    void anOverlayAppliesOverThatOfTheRelease() throws IOException {
-        Path release = Machine.freshDirectory("released-manifests");
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void anOverlayAppliesOverThatOfTheRelease(Release released) throws IOException {
+        Path release = Machine.freshDirectory("released-manifests-" + released);
         cluster.run(List.of(
                 "bash",
                 "-euo",
@@ -128,10 +131,10 @@ class KubeletTest {
                 "git -C \"$1\" archive \"$2\" kubernetes | tar -x -C \"$3\"",
                 "extract",
                 ProjectLayout.root().toString(),
-                Release.COMMIT,
+                released.commit(),
                 release.toString()));
         String overlay = "kubernetes/overlays/three-nodes";
-        try (Installation rowlock = new Installation(cluster, "overlay")) {
+        try (Installation rowlock = new Installation(cluster, "overlay-" + released)) {
             rowlock.kubectl(
                     "create",
                     "secret",

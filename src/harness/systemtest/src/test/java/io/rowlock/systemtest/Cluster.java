@@ -54,7 +54,6 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
     private final boolean linked;
     private final int size;
     private final IntFunction<Map<String, String>> ownSettings;
-    private Supplier<Path> jar = ProjectLayout::nodeJar;
     private @Nullable RowlockCluster processes;
 
     private Cluster(String name, boolean linked, int size, IntFunction<Map<String, String>> ownSettings) {
@@ -79,13 +78,6 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
         return new Cluster(name, false, size, id -> Map.of());
     }
 
-    /** As {@link #direct(String)}, with nodes that first start from another jar. */
-    static Cluster running(String name, Supplier<Path> jar) {
-        Cluster cluster = direct(name);
-        cluster.jar = jar;
-        return cluster;
-    }
-
     /**
      * A cluster whose nodes reach each other and PostgreSQL over links that can be cut; {@code name} names its
      * directory.
@@ -101,6 +93,11 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        start(ProjectLayout::nodeJar);
+    }
+
+    /** Starts the nodes from this jar. A test calls this and {@link #stop} itself if its cluster is not in a static field. */
+    void start(Supplier<Path> jar) {
         assumeTrue(Target.current() == Target.ROWLOCK);
         Path firstJar = jar.get();
         processes = linked
@@ -140,6 +137,10 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
 
     @Override
     public void afterAll(ExtensionContext context) {
+        stop();
+    }
+
+    void stop() {
         if (processes != null) {
             processes.close();
         }
@@ -147,7 +148,10 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        new OutputOnFailure(processes().nodes()).handleTestExecutionException(context, failure);
+        if (processes == null) {
+            throw failure;
+        }
+        new OutputOnFailure(processes.nodes()).handleTestExecutionException(context, failure);
     }
 
     RowlockCluster processes() {

@@ -2,6 +2,8 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
@@ -256,9 +258,10 @@ class MetricsTest {
     }
 
     /** Each line of the file has a name, a type and the labels. */
-    @Test
-    void releasedMetricsKeepTheirTypesAndLabels() {
-        assertThat(Release.lines("metrics.txt")).isNotEmpty().allSatisfy(line -> {
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void releasedMetricsKeepTheirTypesAndLabels(Release release) {
+        assertThat(release.lines("metrics.txt")).allSatisfy(line -> {
             List<String> words = List.of(line.split(" "));
             assertThat(seen.types()).containsEntry(words.get(0), words.get(1));
             assertThat(labels(words.get(0), words.get(1)))

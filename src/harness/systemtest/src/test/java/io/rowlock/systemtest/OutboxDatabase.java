@@ -16,9 +16,9 @@ import java.util.List;
  * @param owner the role that owns the functions
  * @param application a role with only the documented grant
  */
-record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
+public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     /** Creates an empty database, and returns its owner, a role without special rights. */
-    static PostgresAccess createEmpty(PostgresAccess admin, String name) {
+    public static PostgresAccess createEmpty(PostgresAccess admin, String name) {
         run(
                 admin,
                 "CREATE ROLE " + name + " LOGIN PASSWORD '" + name + "-secret'",
@@ -27,7 +27,7 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     }
 
     /** Creates an application's database, and installs the functions as its owner. */
-    static OutboxDatabase create(PostgresAccess admin, String name) {
+    public static OutboxDatabase create(PostgresAccess admin, String name) {
         PostgresAccess owner = createEmpty(admin, name);
         try (Connection connection = owner.connect()) {
             InstallScript.install(connection);
@@ -44,7 +44,7 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     }
 
     /** Runs each statement in its own transaction. A failure has the {@link SQLException} as its cause. */
-    static void run(PostgresAccess role, String... statements) {
+    public static void run(PostgresAccess role, String... statements) {
         try (Connection connection = role.connect();
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {
@@ -56,12 +56,12 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     }
 
     /** Runs statements as the application. */
-    void run(String... statements) {
+    public void run(String... statements) {
         run(application, statements);
     }
 
     /** Returns the first column, as the owner. */
-    List<String> query(String sql) throws SQLException {
+    public List<String> query(String sql) throws SQLException {
         try (Connection connection = owner.connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
@@ -73,7 +73,7 @@ record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
         }
     }
 
-    void awaitEmpty() {
+    public void awaitEmpty() {
         Wait.until(
                 "the outbox is empty",
                 () -> query("SELECT topic FROM rowlock.v_outbox_backlog").isEmpty());

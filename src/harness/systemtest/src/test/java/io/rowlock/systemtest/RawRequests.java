@@ -9,12 +9,12 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestHeader;
 
 /** Sends single requests and waits for each response, without any client logic. */
-final class RawRequests implements AutoCloseable {
+public final class RawRequests implements AutoCloseable {
     private final RawConnection connection;
     private final String clientId;
     private int correlationId;
 
-    RawRequests(ServerProcess server) {
+    public RawRequests(ServerProcess server) {
         this(server, "raw-requests");
     }
 
@@ -24,7 +24,7 @@ final class RawRequests implements AutoCloseable {
     }
 
     /** Returns the response, and fails if the broker closes the connection instead. */
-    <R extends AbstractResponse> R ask(ApiKeys api, AbstractRequest request, Class<R> type) {
+    public <R extends AbstractResponse> R ask(ApiKeys api, AbstractRequest request, Class<R> type) {
         RequestHeader header = new RequestHeader(api, request.version(), clientId, correlationId++);
         ByteBuffer bytes = request.serializeWithHeader(header);
         byte[] body = new byte[bytes.remaining()];

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param login {@code user:password}, or null
  */
-record RegistryHttp(RowlockProcess node, @Nullable String login) {
+public record RegistryHttp(RowlockProcess node, @Nullable String login) {
 
     String url() {
         return "http://127.0.0.1:" + node.httpPort() + "/registry";
@@ -32,6 +32,16 @@ record RegistryHttp(RowlockProcess node, @Nullable String login) {
     }
 
     private String send(String method, URI uri, String body) {
+        HttpResponse<String> response = exchange(method, uri, body);
+        return response.statusCode() + " " + response.body().replace('"', '\'');
+    }
+
+    /** As {@link #send}, but returns the response unchanged. */
+    public HttpResponse<String> exchange(String method, String path, String body) {
+        return exchange(method, URI.create(url() + path), body);
+    }
+
+    private HttpResponse<String> exchange(String method, URI uri, String body) {
         HttpRequest.Builder request = HttpRequest.newBuilder(uri)
                 .header("Content-Type", "application/vnd.schemaregistry.v1+json")
                 .method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
@@ -40,9 +50,8 @@ record RegistryHttp(RowlockProcess node, @Nullable String login) {
                     "Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         }
-        HttpResponse<String> response = Wait.result(
+        return Wait.result(
                 HttpClient.newHttpClient().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()));
-        return response.statusCode() + " " + response.body().replace('"', '\'');
     }
 
     String get(String path) {
@@ -50,11 +59,11 @@ record RegistryHttp(RowlockProcess node, @Nullable String login) {
     }
 
     /** Registers an Avro schema that consists of a primitive type. */
-    String register(String subject, String type) {
+    public String register(String subject, String type) {
         return send("POST", "/subjects/" + subject + "/versions", "{'schema':'\\'" + type + "\\''}");
     }
 
-    void awaitServing() {
+    public void awaitServing() {
         Wait.await("the registry serves")
                 .ignoreExceptions()
                 .until(() -> get("/schemas/types").startsWith("200"));

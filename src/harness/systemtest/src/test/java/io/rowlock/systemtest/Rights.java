@@ -14,13 +14,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /** Manages users and ACLs with the admin client. */
-final class Rights {
+public final class Rights {
     private static final int ITERATIONS = 4096;
 
     private Rights() {}
 
     /** Creates a user with both SCRAM mechanisms. */
-    static void createUser(Admin admin, String user, String password) {
+    public static void createUser(Admin admin, String user, String password) {
         for (ScramMechanism mechanism : List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512)) {
             ScramCredentialInfo info = new ScramCredentialInfo(mechanism, ITERATIONS);
             Clients.done(
@@ -29,7 +29,7 @@ final class Rights {
         }
     }
 
-    static AclBinding allow(String user, AclOperation operation, ResourceType type, String name) {
+    public static AclBinding allow(String user, AclOperation operation, ResourceType type, String name) {
         return new AclBinding(
                 new ResourcePattern(type, name, PatternType.LITERAL),
                 new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
@@ -43,7 +43,7 @@ final class Rights {
                 allow(user, AclOperation.READ, ResourceType.GROUP, topic));
     }
 
-    static void grant(Admin admin, List<AclBinding> acls) {
+    public static void grant(Admin admin, List<AclBinding> acls) {
         Clients.done(admin.createAcls(acls).all());
     }
 

@@ -2,6 +2,10 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.AfterEach;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
@@ -25,9 +29,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Tests a rolling upgrade. Three nodes of the release are upgraded one at a time while producers and a group use them.
+ * Tests a rolling upgrade from each release. Three nodes are upgraded one at a time while producers and a group use them.
  * No client operation fails, and the history checker finds no lost, duplicated or reordered record and no commit that
- * went back. Transactions turn on only after the last node.
+ * went back. No feature level changes while a node of the release is registered.
  */
 @LongTier
 class RollingUpgradeTest {
@@ -37,17 +41,27 @@ class RollingUpgradeTest {
     private static final Map<String, String> TOPIC_SETTINGS = Map.of("min.insync.replicas", "2");
 
     @RegisterExtension
-    static final Cluster cluster = Cluster.running("rolling-upgrade", ReleasedNode::jar);
+    final Cluster cluster = Cluster.direct("rolling-upgrade");
 
-    private final Path released = ReleasedNode.jar();
     private final Path current = ProjectLayout.nodeJar();
-    private final String topic = Clients.topic(cluster, "upgraded", REPLICAS, TOPIC_SETTINGS);
+    private String topic = "";
 
-    @Test
+    @AfterEach
+    void stopCluster() {
+        cluster.stop();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Release.class)
     @Timeout(1800)
-    void nodesAreUpgradedRestartedAndRolledBackUnderLoad() {
+    void nodesAreUpgradedRestartedAndRolledBackUnderLoad(Release release) {
+        cluster.start(() -> ReleasedNode.jar(release));
+        Path released = ReleasedNode.jar(release);
+        topic = Clients.topic(cluster, "upgraded", REPLICAS, TOPIC_SETTINGS);
+        boolean hasFeatures = release.isAtLeast(Release.SECOND);
+        List<String> releasedLevels = hasFeatures ? awaitAllFeatures() : List.of();
         try (ClusterWork work = new ClusterWork(cluster, topic, REPLICAS.size(), cluster.groupOf(1), 2)) {
-            assertThat(historyTables()).hasSize(1);
+            assertThat(historyTables()).hasSize(hasFeatures ? 2 : 1);
             restart(1, current, work);
             assertThat(historyTables()).hasSize(2);
 
@@ -64,29 +78,53 @@ class RollingUpgradeTest {
             useTopicCreatedAt(1);
 
             restart(3, current, work);
-            assertThat(featureLevels()).isEmpty();
-            // The tool may choose the old node, which does not serve the API.
-            assertThat(upgradeFeature(FEATURE))
-                    .containsAnyOf("Nodes [1] do not support it", "does not support UPDATE_FEATURES");
-            assertTransactionsAreOff();
-
-            cluster.node(1).set("rowlock.feature-upgrade", "manual");
-            restart(1, current, work);
-            assertThat(featureLevels()).isEmpty();
-            assertThat(upgradeFeature(FEATURE)).contains("was upgraded to 1");
-            assertThat(featureLevels()).containsExactly(FEATURE);
-            assertTransactionsAreOff();
-            assertThat(upgradeFeature(TRANSACTIONS)).contains("was upgraded to 2");
-            commitTransaction();
-
-            assertRollbackIsRejected(2);
-            start(2, current, work);
+            assertThat(featureLevels()).isEqualTo(releasedLevels);
+            if (hasFeatures) {
+                finishWithFeaturesOn(released, work);
+            } else {
+                finishAndTurnFeaturesOn(released, work);
+            }
             work.finish();
         }
     }
 
+    private List<String> awaitAllFeatures() {
+        return Wait.await("the features are on").until(this::featureLevels, levels -> levels.contains(TRANSACTIONS));
+    }
+
+    /** Transactions span both versions, and each version replays the journal that the other one left. */
+    private void finishWithFeaturesOn(Path released, ClusterWork work) {
+        commitTransaction();
+        cluster.node(3).kill();
+        start(3, released, work);
+        cluster.node(1).kill();
+        start(1, current, work);
+        restart(3, current, work);
+        commitTransaction();
+    }
+
+    /** Transactions turn on only after the last node, and the first release cannot start from then on. */
+    private void finishAndTurnFeaturesOn(Path released, ClusterWork work) {
+        // The tool may choose the old node, which does not serve the API.
+        assertThat(upgradeFeature(FEATURE))
+                .containsAnyOf("Nodes [1] do not support it", "does not support UPDATE_FEATURES");
+        assertTransactionsAreOff();
+
+        cluster.node(1).set("rowlock.feature-upgrade", "manual");
+        restart(1, current, work);
+        assertThat(featureLevels()).isEmpty();
+        assertThat(upgradeFeature(FEATURE)).contains("was upgraded to 1");
+        assertThat(featureLevels()).containsExactly(FEATURE);
+        assertTransactionsAreOff();
+        assertThat(upgradeFeature(TRANSACTIONS)).contains("was upgraded to 2");
+        commitTransaction();
+
+        assertRollbackIsRejected(2, released);
+        start(2, current, work);
+    }
+
     /** Node 2 runs the new version. */
-    private static void assertTransactionsAreOff() {
+    private void assertTransactionsAreOff() {
         InitProducerIdRequest request = new InitProducerIdRequest.Builder(new InitProducerIdRequestData()
                         .setTransactionalId("early")
                         .setTransactionTimeoutMs(60_000))
@@ -98,7 +136,7 @@ class RollingUpgradeTest {
         }
     }
 
-    private static void commitTransaction() {
+    private void commitTransaction() {
         // The tool may return before the other nodes have applied the level.
         String created = Clients.topic(cluster, "transactional", REPLICAS, TOPIC_SETTINGS);
         try (Producer<byte[], byte[]> producer = Wait.await("transactions are on")
@@ -109,7 +147,7 @@ class RollingUpgradeTest {
         Transactions.awaitCommitted(cluster, created, "committed");
     }
 
-    private void assertRollbackIsRejected(int id) {
+    private void assertRollbackIsRejected(int id, Path released) {
         RowlockProcess node = cluster.node(id);
         assertThat(node.stop()).isEqualTo(143);
         node.useJar(released);
@@ -128,7 +166,7 @@ class RollingUpgradeTest {
                 .contains("Broker " + id + " is no longer registered");
     }
 
-    private static String upgradeFeature(String feature) {
+    private String upgradeFeature(String feature) {
         CommandResult result = KafkaTool.run(
                 "org.apache.kafka.tools.FeatureCommand",
                 "--bootstrap-server",
@@ -139,11 +177,11 @@ class RollingUpgradeTest {
         return result.out() + result.err();
     }
 
-    private static List<String> featureLevels() {
-        return cluster.queryText("SELECT feature || '=' || level FROM rowlock.v_features");
+    private List<String> featureLevels() {
+        return cluster.queryText("SELECT feature || '=' || level FROM rowlock.v_features ORDER BY feature");
     }
 
-    private static List<String> historyTables() {
+    private List<String> historyTables() {
         return cluster.queryText("SELECT tablename FROM pg_tables WHERE tablename LIKE 'flyway_schema_history%'");
     }
 
@@ -166,7 +204,7 @@ class RollingUpgradeTest {
     }
 
     /** Nodes of both versions apply a metadata change that this node wrote. */
-    private static void useTopicCreatedAt(int id) {
+    private void useTopicCreatedAt(int id) {
         String created = Clients.topic(cluster.node(id), "mixed", REPLICAS, TOPIC_SETTINGS);
         var partitions = Clients.partitions(created, REPLICAS.size());
         Clients.fill(cluster, partitions, 10);

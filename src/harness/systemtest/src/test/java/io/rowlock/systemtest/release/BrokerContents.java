@@ -1,5 +1,7 @@
 package io.rowlock.systemtest.release;
 
+import java.util.Optional;
+import org.apache.kafka.common.GroupType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Everything that a broker stores, as stock clients read it: one line for each topic, setting, producer, record and committed offset. */
 final class BrokerContents {
+    /** The prefix of topics and groups that change when the broker starts, and so have checks of their own. */
+    static final String UNLISTED = "unlisted-";
+
     private final List<String> lines = new ArrayList<>();
     private final Admin admin;
     private final Consumer<String, String> consumer;
@@ -33,7 +38,7 @@ final class BrokerContents {
     }
 
     static List<String> read(String bootstrap) throws ExecutionException, InterruptedException {
-        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap);
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap, "fetch.max.wait.ms", "10");
         try (Admin admin = Admin.create(config);
                 Consumer<String, String> consumer =
                         new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
@@ -45,28 +50,37 @@ final class BrokerContents {
 
     private void addCluster() throws ExecutionException, InterruptedException {
         lines.add("cluster " + admin.describeCluster().clusterId().get());
-        addSettings(new ConfigResource(ConfigResource.Type.BROKER, "1"));
+        lines.addAll(settings(admin, new ConfigResource(ConfigResource.Type.BROKER, "1")));
         for (String topic : new TreeSet<>(admin.listTopics().names().get())) {
-            addTopic(only(admin.describeTopics(List.of(topic)).allTopicNames().get()));
+            if (!topic.startsWith(UNLISTED)) {
+                addTopic(only(admin.describeTopics(List.of(topic)).allTopicNames().get()));
+            }
         }
-        for (String group : admin.listGroups().all().get().stream()
-                .map(GroupListing::groupId)
-                .sorted()
-                .toList()) {
-            addGroup(group);
+        for (GroupListing group : groups(admin)) {
+            if (!group.type().equals(Optional.of(GroupType.SHARE))) {
+                addGroup(group.groupId());
+            }
         }
     }
 
-    private void addSettings(ConfigResource resource) throws ExecutionException, InterruptedException {
-        only(admin.describeConfigs(List.of(resource)).all().get()).entries().stream()
+    static List<GroupListing> groups(Admin admin) throws ExecutionException, InterruptedException {
+        return admin.listGroups().all().get().stream()
+                .filter(group -> !group.groupId().startsWith(UNLISTED))
+                .sorted(Comparator.comparing(GroupListing::groupId))
+                .toList();
+    }
+
+    static List<String> settings(Admin admin, ConfigResource resource) throws ExecutionException, InterruptedException {
+        return only(admin.describeConfigs(List.of(resource)).all().get()).entries().stream()
                 .filter(entry -> entry.source().name().startsWith("DYNAMIC_"))
                 .sorted(Comparator.comparing(ConfigEntry::name))
-                .forEach(entry -> lines.add("  setting " + entry.name() + "=" + entry.value() + " " + entry.source()));
+                .map(entry -> "  setting " + entry.name() + "=" + entry.value() + " " + entry.source())
+                .toList();
     }
 
     private void addTopic(TopicDescription topic) throws ExecutionException, InterruptedException {
         lines.add("topic " + topic.name() + " " + topic.topicId());
-        addSettings(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()));
+        lines.addAll(settings(admin, new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
         for (int index = 0; index < topic.partitions().size(); index++) {
             addPartition(new TopicPartition(topic.name(), index));
         }
@@ -78,6 +92,8 @@ final class BrokerContents {
         long end = only(consumer.endOffsets(List.of(partition)));
         lines.add("  partition " + partition.partition() + " from " + consumer.position(partition) + " to " + end);
         admin.describeProducers(List.of(partition)).partitionResult(partition).get().activeProducers().stream()
+                // A producer with an earlier timestamp expires a day after the recording.
+                .filter(producer -> producer.lastTimestamp() >= SampleData.START_TIME)
                 .map(producer -> "    producer %d epoch %d sequence %d"
                         .formatted(producer.producerId(), producer.producerEpoch(), producer.lastSequence()))
                 .sorted()
@@ -95,7 +111,7 @@ final class BrokerContents {
     }
 
     /** The result of a request for one key. */
-    private static <V> V only(Map<?, V> results) {
+    static <V> V only(Map<?, V> results) {
         return results.values().iterator().next();
     }
 

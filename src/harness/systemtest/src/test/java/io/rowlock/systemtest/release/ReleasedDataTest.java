@@ -2,6 +2,8 @@ package io.rowlock.systemtest.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.EmbeddedBrokerBuilder;
 import io.rowlock.systemtest.process.PostgresServer;
@@ -28,76 +30,84 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests that today's build opens the files and the database that the release wrote, finds everything in them, and can
- * append.
+ * Tests that today's build opens the files and the database that each release wrote, finds the topics and offsets in them, and can
+ * append. {@link ReleasedStateTest} covers the other state.
  */
 class ReleasedDataTest {
 
-    @Test
-    void aNodeOpensTheDataDirectoryAndTheDatabase() throws Exception {
-        try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("released-database"));
-                RowlockProcess node = nodeOn(postgres)) {
-            try (Connection connection = postgres.access().connect();
-                    Statement statement = connection.createStatement()) {
-                statement.execute(Files.readString(Release.file("database.sql")));
-            }
-            unzip("node-data.zip", node.dataDirectory());
-            node.start();
-            assertWhole(node.bootstrap(), Release.lines("node-contents.txt"));
-            // Only a busy machine causes that warning.
-            assertThat(node.standardOutput().lines())
-                    .filteredOn(line -> !line.contains("Groups are still loading"))
-                    .noneMatch(line -> line.contains(" WARN ") || line.contains(" ERROR "));
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void aNodeOpensTheDataDirectoryAndTheDatabase(Release release) throws Exception {
+        try (RecordedNode node = new RecordedNode(release)) {
+            node.withDirectory().withDatabases().process().start();
+            assertWhole(node.process().bootstrap(), release.lines("node-contents.txt"));
+            assertThat(node.warnings()).isEmpty();
         }
     }
 
-    /** The release stored no settings in its directory, so the topics must retain all records. */
-    @Test
+    @ParameterizedTest
+    @EnumSource(Release.class)
     @LongTier
-    void anEmptyDatabaseIsRebuiltFromTheDataDirectory() throws Exception {
-        try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("rebuilt-database"));
-                RowlockProcess node = nodeOn(postgres)) {
-            unzip("node-data.zip", node.dataDirectory());
-            assertThat(node.run("rebuild").expectSuccess().out())
-                    .contains("orders: its settings", "The database is rebuilt");
+    void anEmptyDatabaseIsRebuiltFromTheDataDirectory(Release release) throws Exception {
+        try (RecordedNode recorded = new RecordedNode(release)) {
+            RowlockProcess node = recorded.withDirectory().process();
+            String report = node.run("rebuild").expectSuccess().out();
+            assertThat(report).contains("The database is rebuilt");
             node.start();
             List<String> contents = BrokerContents.read(node.bootstrap());
-            assertThat(topicsAndRecords(contents)).isEqualTo(topicsAndRecords(Release.lines("node-contents.txt")));
-            long topics =
-                    contents.stream().filter(line -> line.startsWith("topic ")).count();
-            for (String setting : List.of("cleanup.policy=delete", "retention.ms=-1", "retention.bytes=-1")) {
-                assertThat(contents)
-                        .filteredOn(line -> line.startsWith("  setting " + setting))
-                        .hasSize((int) topics);
+            List<String> released = release.lines("node-contents.txt");
+            if (release == Release.FIRST) {
+                assertThat(report).contains("orders: its settings");
+                assertThat(topicsAndRecords(contents)).isEqualTo(topicsAndRecords(released));
+                assertTopicsRetainAllRecords(contents);
+            } else {
+                assertThat(withoutGroups(contents)).isEqualTo(withoutGroups(released));
+                assertThat(withoutGroups(StateContents.read(node.bootstrap())))
+                        .isEqualTo(withoutGroups(release.lines("node-state.txt")));
+                assertThat(new SampleSchemas(node).read()).isEqualTo(release.lines("node-schemas.txt"));
+                SampleJournal.assertReplayed(node.bootstrap());
             }
         }
+    }
+
+    /** The first release stored no settings in its directory. */
+    private static void assertTopicsRetainAllRecords(List<String> contents) {
+        long topics = contents.stream().filter(line -> line.startsWith("topic ")).count();
+        for (String setting : List.of("cleanup.policy=delete", "retention.ms=-1", "retention.bytes=-1")) {
+            assertThat(contents).filteredOn(line -> line.startsWith("  setting " + setting)).hasSize((int) topics);
+        }
+    }
+
+    private static List<String> withoutGroups(List<String> contents) {
+        return contents.stream().takeWhile(line -> !line.startsWith("group ")).toList();
     }
 
     private static List<String> topicsAndRecords(List<String> contents) {
-        return contents.stream()
-                .takeWhile(line -> !line.startsWith("group "))
+        return withoutGroups(contents).stream()
                 .filter(line -> !line.startsWith("  setting "))
                 .toList();
     }
 
-    @Test
-    void anEmbeddedBrokerOpensItsDirectory(@TempDir Path directory) throws Exception {
-        unzip("embedded-data.zip", directory);
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void anEmbeddedBrokerOpensItsDirectory(Release release, @TempDir Path directory) throws Exception {
+        RecordedNode.unzip(release.file("embedded-data.zip"), directory);
         EmbeddedBrokerBuilder builder = EmbeddedBroker.builder().dataDirectory(directory);
         SampleData.BROKER_SETTINGS.forEach(builder::setting);
         try (EmbeddedBroker broker = builder.start()) {
-            assertWhole(broker.bootstrapServers(), Release.lines("embedded-contents.txt"));
+            assertWhole(broker.bootstrapServers(), release.lines("embedded-contents.txt"));
         }
     }
 
     /** The files of an embedded PostgreSQL are too large to check in, so the release's own node writes them. */
-    @Test
+    @ParameterizedTest
+    @EnumSource(Release.class)
     @LongTier
     @Timeout(3600)
-    void aNodeOpensTheDirectoryOfAKilledReleaseWithItsEmbeddedPostgres() throws Exception {
+    void aNodeOpensTheDirectoryOfAKilledReleaseWithItsEmbeddedPostgres(Release release) throws Exception {
         try (RowlockProcess node =
-                RowlockProcess.in(TestServers.freshHome("killed-release"), List.of("-Xmx256m"), Map.of())) {
-            node.useJar(ReleasedNode.jar());
+                RowlockProcess.in(TestServers.freshHome("killed-release"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), Map.of())) {
+            node.useJar(ReleasedNode.jar(release));
             node.start();
             List<String> contents = SampleData.write(node.bootstrap());
             ProcessHandle postmaster = node.postmaster().orElseThrow();
@@ -110,32 +120,12 @@ class ReleasedDataTest {
         }
     }
 
-    private static RowlockProcess nodeOn(PostgresServer postgres) {
-        Map<String, String> settings = new HashMap<>(postgres.access().nodeSettings());
-        SampleData.BROKER_SETTINGS.forEach((name, value) -> settings.put("rowlock.broker." + name, value));
-        return TestServers.node("released-data", settings);
-    }
-
     private static void assertWhole(String bootstrap, List<String> contents) throws Exception {
         assertThat(BrokerContents.read(bootstrap)).containsExactlyElementsOf(contents);
         try (Producer<String, String> producer = SampleData.producer(bootstrap, Map.of())) {
             var record =
                     new ProducerRecord<>(SampleData.ORDERS.topic(), SampleData.ORDERS.partition(), "new", "record");
             assertThat(producer.send(record).get().offset()).isEqualTo(SampleData.ORDERS_END);
-        }
-    }
-
-    private static void unzip(String name, Path directory) throws IOException {
-        try (FileSystem zip = FileSystems.newFileSystem(Release.file(name));
-                Stream<Path> entries = Files.walk(zip.getPath("/"))) {
-            for (Path entry : entries.toList()) {
-                Path target = directory.resolve(entry.toString().substring(1));
-                if (Files.isDirectory(entry)) {
-                    Files.createDirectories(target);
-                } else {
-                    Files.copy(entry, target);
-                }
-            }
         }
     }
 }

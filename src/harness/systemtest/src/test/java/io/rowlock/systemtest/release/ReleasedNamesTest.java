@@ -2,6 +2,11 @@ package io.rowlock.systemtest.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
@@ -33,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that today's node accepts every released setting, and has every released SQL view, SQL function and HTTP route.
+ * Tests that today's node accepts every released setting, and has every released SQL view, SQL function, route, command and option.
  * {@code MetricsTest} checks the released metrics, because their labels appear only with traffic.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,21 +57,24 @@ class ReleasedNamesTest {
             BROKER + "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
 
     private final PostgresServer postgres = PostgresServer.start(TestServers.freshHome("released-names-database"));
+    private final OutboxDatabase application = OutboxDatabase.create(postgres.access(), "extra");
     private final RowlockProcess node = TestServers.node("released-names", everySetting());
 
     /** By name, with the released default. It is empty where there is none. */
-    private static Map<String, String> released(String file) {
+    private static Map<String, String> released(Release release, String file) {
         Map<String, String> settings = new HashMap<>();
-        Release.lines(file).forEach(line -> {
+        for (String line : release.lines(file)) {
             String[] parts = line.split("=", 2);
             settings.put(parts[0].replace("<name>", "extra"), parts[1]);
-        });
-        assertThat(settings).isNotEmpty();
+        }
         return settings;
     }
 
     private Map<String, String> everySetting() {
-        Map<String, String> settings = released("node-settings.txt");
+        Map<String, String> settings = new HashMap<>();
+        for (Release release : Release.values()) {
+            settings.putAll(released(release, "node-settings.txt"));
+        }
         settings.keySet().removeAll(SET_BY_HARNESS);
         settings.putAll(BROKER_SETTINGS_WITHOUT_DEFAULT);
         String port = Integer.toString(FreePorts.take());
@@ -78,6 +86,11 @@ class ReleasedNamesTest {
                 "rowlock.listeners.extra.advertised-host", "localhost",
                 "rowlock.listeners.extra.advertised-port", port,
                 "quarkus.http.host", "127.0.0.1"));
+        settings.putAll(Map.of(
+                "rowlock.outbox.sources.extra.url", application.owner().url(),
+                "rowlock.outbox.sources.extra.username", application.owner().user(),
+                "rowlock.outbox.sources.extra.password", application.owner().password(),
+                "rowlock.outbox.sources.extra.principal", "User:extra"));
         return settings;
     }
 
@@ -93,11 +106,12 @@ class ReleasedNamesTest {
         postgres.close();
     }
 
-    @Test
-    void brokerSettingsAreInEffect() throws Exception {
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void brokerSettingsAreInEffect(Release release) throws Exception {
         try (Admin admin = admin()) {
             Config config = describe(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"));
-            released("node-settings.txt").forEach((name, value) -> {
+            released(release, "node-settings.txt").forEach((name, value) -> {
                 if (name.startsWith(BROKER)) {
                     assertSetting(
                             config,
@@ -108,20 +122,34 @@ class ReleasedNamesTest {
         }
     }
 
-    @Test
-    void topicSettingsAreAcceptedAndKeepTheirDefaults() throws Exception {
-        Map<String, String> settings = released("topic-settings.txt");
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void topicSettingsAreAcceptedAndKeepTheirDefaults(Release release) throws Exception {
+        Map<String, String> settings = released(release, "topic-settings.txt");
         try (Admin admin = admin()) {
             admin.createTopics(List.of(
-                            new NewTopic("all-set", 1, (short) 1).configs(settings),
-                            new NewTopic("defaults", 1, (short) 1)))
+                            new NewTopic("all-set-" + release, 1, (short) 1).configs(settings),
+                            new NewTopic("defaults-" + release, 1, (short) 1)))
                     .all()
                     .get();
-            for (String topic : List.of("all-set", "defaults")) {
+            for (String topic : List.of("all-set-" + release, "defaults-" + release)) {
                 Config config = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, topic));
                 settings.forEach((name, value) -> assertSetting(config, name, value));
             }
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("sinceSecond")
+    void groupSettingsKeepTheirDefaults(Release release) throws Exception {
+        try (Admin admin = admin()) {
+            Config config = describe(admin, new ConfigResource(ConfigResource.Type.GROUP, "defaults"));
+            released(release, "group-settings.txt").forEach((name, value) -> assertSetting(config, name, value));
+        }
+    }
+
+    static List<Release> sinceSecond() {
+        return Release.SECOND.andLater();
     }
 
     private Admin admin() {
@@ -139,18 +167,42 @@ class ReleasedNamesTest {
     }
 
     /** The position of a column counts too, because scripts read {@code SELECT *}. */
-    @Test
-    void viewsKeepTheirColumnsAndFunctionsTheirSignatures() throws Exception {
-        List<String> today = new ArrayList<>();
-        try (Connection connection = postgres.access().connect();
-                Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery(
-                        Files.readString(ProjectLayout.root().resolve("src/harness/release/sql-names.sql")))) {
-            while (rows.next()) {
-                today.add(rows.getString(1));
-            }
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void viewsKeepTheirColumnsAndFunctionsTheirSignatures(Release release) throws Exception {
+        assertThat(SqlNames.of(postgres.access())).containsAll(release.lines("sql-names.txt"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sinceSecond")
+    void anApplicationsDatabaseGetsTheReleasedViewsAndFunctions(Release release) throws Exception {
+        assertThat(SqlNames.of(application.owner())).containsAll(release.lines("application-sql-names.txt"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sinceSecond")
+    void commandsKeepTheirOptions(Release release) {
+        assertThat(CommandNames.of(node)).containsAll(release.lines("command-names.txt"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sinceSecond")
+    void registryRoutesKeepTheirStatusesAndFields(Release release) {
+        assertThat(RegistryResponses.of(node, release.lines("registry-requests.txt")))
+                .containsAll(release.lines("registry-responses.txt"));
+    }
+
+    /** Each command starts a JVM. */
+    @ParameterizedTest
+    @MethodSource("sinceSecond")
+    @LongTier
+    void commandsKeepTheirExitCodesAndJsonFields(Release release) {
+        PostgresAccess database = OutboxDatabase.createEmpty(postgres.access(), "commands_" + release);
+        try (RowlockProcess empty = TestServers.node("released-commands", database.nodeSettings())) {
+            empty.start();
+            assertThat(CommandOutputs.of(empty, release.lines("commands.txt")))
+                    .containsAll(release.lines("command-outputs.txt"));
         }
-        assertThat(today).containsAll(Release.lines("sql-names.txt"));
     }
 
     @ParameterizedTest

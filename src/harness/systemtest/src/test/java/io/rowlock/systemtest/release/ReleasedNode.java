@@ -9,25 +9,26 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The release's runnable node, built from the git history. */
+/** A release's runnable node, built from the git history. */
 public final class ReleasedNode {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
+    /** The first release has no profile {@code quickly}, and needs {@code skipTests}. */
     private static final String BUILD = "git -C \"$1\" archive \"$2\" | tar -x -C \"$3\" && cd \"$3\""
-            + " && MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -DskipTests -pl src/node -am package";
+            + " && MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -Dquickly -DskipTests -pl src/node -am package";
 
     private ReleasedNode() {}
 
-    /** The first call in a checkout takes some minutes. Skips the test where git does not have the release. */
-    public static Path jar() {
+    /** The first call in a checkout builds the release. Skips the test where git does not have the release. */
+    public static Path jar(Release release) {
         String root = ProjectLayout.root().toString();
         boolean inHistory = RequiredTool.isOnPath("git")
-                && CommandResult.of(List.of("git", "-C", root, "cat-file", "-e", Release.COMMIT), "")
+                && CommandResult.of(List.of("git", "-C", root, "cat-file", "-e", release.commit()), "")
                                 .exitCode()
                         == 0;
-        RequiredTool.isThere(inHistory, "the commit " + Release.COMMIT, "use a git clone with the full history");
-        Path checkout = BuildCache.get("release", Release.COMMIT, directory -> {
+        RequiredTool.isThere(inHistory, "the commit " + release.commit(), "use a git clone with the full history");
+        Path checkout = BuildCache.get("release-" + release, release.commit(), directory -> {
             List<String> command =
-                    List.of("bash", "-o", "pipefail", "-c", BUILD, "build", root, Release.COMMIT, directory.toString());
+                    List.of("bash", "-o", "pipefail", "-c", BUILD, "build", root, release.commit(), directory.toString());
             CommandResult.of(command, "", BUILD_TIMEOUT).expectSuccess();
         });
         return checkout.resolve("src/node/target/quarkus-app/quarkus-run.jar");

@@ -1,5 +1,7 @@
 package io.rowlock.systemtest.release;
 
+import java.util.ArrayList;
+import io.rowlock.testkit.wait.Wait;
 import io.rowlock.embedded.EmbeddedBroker;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -28,8 +30,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Fills a broker with a little of every kind of stored data. {@code src/harness/release/record} runs this against a release. */
-public final class SampleData {
+/** Fills a broker with a little of every kind of data that the first release stored. */
+final class SampleData {
     /** Broker settings under which the recorded offsets do not expire. */
     static final Map<String, String> BROKER_SETTINGS = Map.of("offsets.retention.minutes", "2147483647");
 
@@ -41,7 +43,7 @@ public final class SampleData {
     private static final String STAMPED = "stamped";
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     /** The year 2100, so that no producer expires. */
-    private static final long START_TIME = 4_102_444_800_000L;
+    static final long START_TIME = 4_102_444_800_000L;
 
     private final String bootstrap;
     private final Admin admin;
@@ -51,23 +53,9 @@ public final class SampleData {
         this.admin = admin;
     }
 
-    /** Takes {@code node <address> <contents file>} or {@code embedded <data directory> <contents file>}. */
-    public static void main(String[] arguments) throws ExecutionException, InterruptedException, IOException {
-        Path contents = Path.of(arguments[2]);
-        if (arguments[0].equals("embedded")) {
-            try (EmbeddedBroker broker = EmbeddedBroker.builder()
-                    .dataDirectory(Path.of(arguments[1]))
-                    .start()) {
-                Files.write(contents, write(broker.bootstrapServers()));
-            }
-        } else {
-            Files.write(contents, write(arguments[1]));
-        }
-    }
-
     /** Writes the sample to an empty broker, and returns its {@link BrokerContents}. */
     static List<String> write(String bootstrap) throws ExecutionException, InterruptedException {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+        try (Admin admin = admin(bootstrap)) {
             SampleData sample = new SampleData(bootstrap, admin);
             sample.setBroker("", "log.cleaner.backoff.ms", "100");
             sample.setBroker("1", "message.max.bytes", "2000000");
@@ -185,6 +173,50 @@ public final class SampleData {
 
     private static long time(int seconds) {
         return START_TIME + 1000L * seconds;
+    }
+
+    static Admin admin(String bootstrap) {
+        return Admin.create(Map.of("bootstrap.servers", bootstrap));
+    }
+
+    /** Creates a topic with one partition, which retains its records. */
+    static void createTopic(Admin admin, String name) throws ExecutionException, InterruptedException {
+        admin.createTopics(List.of(topic(name, 1, Map.of()))).all().get();
+    }
+
+    static ProducerRecord<String, String> record(TopicPartition partition, String value) {
+        return new ProducerRecord<>(partition.topic(), partition.partition(), time(0), null, value);
+    }
+
+    /** Writes each value in its own batch. */
+    static void append(String bootstrap, TopicPartition partition, List<String> values)
+            throws ExecutionException, InterruptedException {
+        try (Producer<String, String> producer = producer(bootstrap, Map.of())) {
+            for (String value : values) {
+                producer.send(record(partition, value)).get();
+            }
+        }
+    }
+
+    /** The values that a {@code read_committed} consumer receives now. */
+    static List<String> committedValues(String bootstrap, TopicPartition partition) {
+        try (Consumer<String, String> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed", "fetch.max.wait.ms", "10"),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long end = BrokerContents.only(consumer.endOffsets(List.of(partition)));
+            List<String> values = new ArrayList<>();
+            while (consumer.position(partition) < end) {
+                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            }
+            return values;
+        }
+    }
+
+    static void awaitValues(String bootstrap, TopicPartition partition, List<String> values) {
+        Wait.await(partition + " has " + values).until(() -> committedValues(bootstrap, partition), values::equals);
     }
 
     static Producer<String, String> producer(String bootstrap, Map<String, String> settings) {

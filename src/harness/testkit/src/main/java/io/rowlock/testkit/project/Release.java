@@ -4,28 +4,58 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 
-/** The release that today's build must stay compatible with, and the files that record it. */
-public final class Release {
-    public static final String COMMIT = "d81aebf";
+/** The releases that today's build must stay compatible with, oldest first, and the files that record them. */
+public enum Release {
+    FIRST("d81aebf"),
+    SECOND("80f7a89e");
 
-    private Release() {}
+    private final String commit;
 
-    /** A file that {@code src/harness/release/record} wrote. */
-    public static Path file(String name) {
-        return ProjectLayout.root()
-                .resolve("src/harness/release")
-                .resolve(COMMIT)
-                .resolve(name);
+    Release(String commit) {
+        this.commit = commit;
     }
 
-    /** The lines of such a file. */
-    public static List<String> lines(String name) {
+    /** The directory that holds the record of each release. */
+    public static Path records() {
+        return ProjectLayout.root().resolve("src/harness/release");
+    }
+
+    /** This release and the later ones. */
+    public List<Release> andLater() {
+        return Arrays.stream(values()).filter(each -> each.isAtLeast(this)).toList();
+    }
+
+    public boolean isAtLeast(Release other) {
+        return compareTo(other) >= 0;
+    }
+
+    public String commit() {
+        return commit;
+    }
+
+    /** A file that {@code src/harness/release/record} wrote. */
+    public Path file(String name) {
+        return records().resolve(commit).resolve(name);
+    }
+
+    /** The lines of such a file. Fails if it has none, because a check would then pass without checking. */
+    public List<String> lines(String name) {
         try {
-            return Files.readAllLines(file(name));
+            List<String> lines = Files.readAllLines(file(name));
+            if (lines.isEmpty()) {
+                throw new IllegalStateException(file(name) + " is empty: restore it from git");
+            }
+            return lines;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file(name), e);
         }
+    }
+
+    @Override
+    public String toString() {
+        return commit;
     }
 }

@@ -1,0 +1,91 @@
+package io.rowlock.systemtest.release;
+
+import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Today's node, not yet started, on a copy of the data directory that a release wrote. Its database is empty until it is loaded. */
+final class RecordedNode implements AutoCloseable {
+    private final Release release;
+    private final PostgresServer postgres = PostgresServer.start(TestServers.freshHome("released-database"));
+    private final RowlockProcess process =
+            TestServers.node("released-data", postgres.access().nodeSettings());
+
+    RecordedNode(Release release) {
+        this.release = release;
+        SampleData.BROKER_SETTINGS.forEach((name, value) -> process.set("rowlock.broker." + name, value));
+    }
+
+    RowlockProcess process() {
+        return process;
+    }
+
+    RecordedNode withDirectory() throws IOException {
+        unzip(release.file("node-data.zip"), process.dataDirectory());
+        // Otherwise the machine that made the record would be the only one on which the page cache counts as intact.
+        Files.writeString(process.dataDirectory().resolve("page-cache-id"), "before-a-reboot\n");
+        return this;
+    }
+
+    /** Loads the cluster's database and the application's, and gives the node the settings that the release ran with. */
+    RecordedNode withDatabases() throws IOException {
+        if (release.isAtLeast(Release.SECOND)) {
+            SampleOutbox.createRolesAndDatabase(postgres.access());
+            load(applicationDatabase().owner(), "application-database.sql");
+            SampleState.nodeSettings(applicationDatabase()).forEach(process::set);
+        }
+        load(postgres.access(), "database.sql");
+        return this;
+    }
+
+    private void load(PostgresAccess database, String dump) throws IOException {
+        OutboxDatabase.run(database, Files.readString(release.file(dump)));
+    }
+
+    OutboxDatabase clusterDatabase() {
+        return SampleOutbox.clusterDatabase(postgres.access());
+    }
+
+    OutboxDatabase applicationDatabase() {
+        return SampleOutbox.applicationDatabase(postgres.access());
+    }
+
+    /** The warnings and errors in the node's log, except one that only a busy machine causes. */
+    List<String> warnings() {
+        return process.standardOutput()
+                .lines()
+                .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
+                .filter(line -> !line.contains("Groups are still loading"))
+                .toList();
+    }
+
+    static void unzip(Path archive, Path directory) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(archive);
+                Stream<Path> entries = Files.walk(zip.getPath("/"))) {
+            for (Path entry : entries.toList()) {
+                Path target = directory.resolve(entry.toString().substring(1));
+                if (Files.isDirectory(entry)) {
+                    Files.createDirectories(target);
+                } else {
+                    Files.copy(entry, target);
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        process.close();
+        postgres.close();
+    }
+}

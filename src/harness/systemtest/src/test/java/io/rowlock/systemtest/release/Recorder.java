@@ -1,0 +1,118 @@
+package io.rowlock.systemtest.release;
+
+import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.RowlockProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.Admin;
+
+/** The part of {@code src/harness/release/record} that runs the release. The variables of {@code psql} name an empty PostgreSQL. */
+public final class Recorder {
+    private final Path jar;
+    private final Path work;
+    private final Path out;
+
+    private Recorder(Path jar, Path work, Path out) {
+        this.jar = jar;
+        this.work = work;
+        this.out = out;
+    }
+
+    /** Takes the part to record, the release's node jar, a directory for the data directories, and the directory of the record. */
+    public static void main(String[] arguments) throws Exception {
+        // The group members never stop, so the process must end explicitly.
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            System.getLogger(Recorder.class.getName()).log(System.Logger.Level.ERROR, "The recording failed", failure);
+            System.exit(1);
+        });
+        Recorder recorder = new Recorder(Path.of(arguments[1]), Path.of(arguments[2]), Path.of(arguments[3]));
+        switch (arguments[0]) {
+            case "node" -> recorder.recordNode();
+            case "embedded" -> recorder.recordEmbeddedBroker();
+            case "responses" -> recorder.recordResponses();
+            default -> throw new IllegalArgumentException(arguments[0] + " is not node, embedded or responses");
+        }
+        System.exit(0);
+    }
+
+    private void recordResponses() throws Exception {
+        OutboxDatabase.run(database("postgres"), "CREATE DATABASE responses");
+        try (RowlockProcess node = node("responses", database("responses"))) {
+            node.start();
+            Files.write(out.resolve("command-names.txt"), CommandNames.of(node));
+            List<String> requests = Files.readAllLines(out.resolve("registry-requests.txt"));
+            Files.write(out.resolve("registry-responses.txt"), RegistryResponses.of(node, requests));
+            List<String> commands = Files.readAllLines(out.resolve("commands.txt"));
+            Files.write(out.resolve("command-outputs.txt"), CommandOutputs.of(node, commands));
+        }
+    }
+
+    private void recordEmbeddedBroker() throws Exception {
+        try (EmbeddedBroker broker = EmbeddedBroker.builder().dataDirectory(work.resolve("embedded")).start()) {
+            String bootstrap = broker.bootstrapServers();
+            SampleData.write(bootstrap);
+            SampleState.write(bootstrap, work.resolve("embedded-streams"));
+            Files.write(out.resolve("embedded-contents.txt"), BrokerContents.read(bootstrap));
+        }
+        // The embedded broker does not store which protocol a consumer group or a streams group used, so a restart changes the list.
+        ServerProcess.copyTree(work.resolve("embedded"), work.resolve("reopened"));
+        try (EmbeddedBroker broker = EmbeddedBroker.builder().dataDirectory(work.resolve("reopened")).start()) {
+            Files.write(out.resolve("embedded-state.txt"), StateContents.read(broker.bootstrapServers()));
+        }
+    }
+
+    private void recordNode() throws Exception {
+        PostgresAccess cluster = database("postgres");
+        SampleOutbox.createRolesAndDatabase(cluster);
+        OutboxDatabase application = SampleOutbox.applicationDatabase(cluster);
+        List<SampleOutbox> outboxes = List.of(
+                new SampleOutbox(application, "shop"), new SampleOutbox(SampleOutbox.clusterDatabase(cluster), "cluster"));
+        try (RowlockProcess node = node("node", cluster);
+                Admin admin = SampleData.admin(node.bootstrap())) {
+            OutboxDatabase.run(application.owner(), node.run("sql-script").expectSuccess().out());
+            SampleState.nodeSettings(application).forEach(node::set);
+            node.start();
+            String bootstrap = node.bootstrap();
+            SampleData.write(bootstrap);
+            SampleState.write(bootstrap, work.resolve("node-streams"));
+            new SampleGroups(bootstrap, work.resolve("node-streams")).joinMembers(admin);
+            SampleSchemas schemas = new SampleSchemas(node);
+            schemas.write();
+            for (SampleOutbox outbox : outboxes) {
+                outbox.write(bootstrap, admin);
+            }
+            Files.write(out.resolve("node-contents.txt"), BrokerContents.read(bootstrap));
+            Files.write(out.resolve("node-state.txt"), StateContents.read(bootstrap));
+            Files.write(out.resolve("node-schemas.txt"), schemas.read());
+
+            outboxes.forEach(outbox -> outbox.writeUnconfirmedRow(bootstrap));
+            SampleJournal.writeAndLosePower(node, admin);
+            for (SampleOutbox outbox : outboxes) {
+                outbox.writePendingRow();
+            }
+        }
+    }
+
+    private RowlockProcess node(String name, PostgresAccess database) {
+        RowlockProcess node = RowlockProcess.in(
+                work.resolve(name + "-process"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), database.nodeSettings());
+        Map.of("rowlock.data-dir", work.resolve(name).toString(), "quarkus.http.host", "127.0.0.1").forEach(node::set);
+        node.useJar(jar);
+        return node;
+    }
+
+    private static PostgresAccess database(String name) {
+        return new PostgresAccess(
+                "jdbc:postgresql://127.0.0.1:" + variable("PGPORT") + "/" + name, variable("PGUSER"), variable("PGPASSWORD"));
+    }
+
+    private static String variable(String name) {
+        return Objects.requireNonNull(System.getenv(name), name);
+    }
+}

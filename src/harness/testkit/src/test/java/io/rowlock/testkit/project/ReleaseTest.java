@@ -1,0 +1,42 @@
+package io.rowlock.testkit.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that the records and the build, which cannot read {@link Release}, cover the same releases. */
+class ReleaseTest {
+
+    @Test
+    void everyRecordIsListed() throws IOException {
+        try (Stream<Path> files = Files.list(Release.records())) {
+            assertThat(files.filter(Files::isDirectory).map(path -> path.getFileName().toString()))
+                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(Release.values()).map(Release::commit).toList());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void japicmpChecksEveryRecordedLibrary(Release release) throws IOException {
+        assertThat(Files.readString(ProjectLayout.root().resolve("pom.xml")))
+                .contains("${release.records}/" + release + "/api/${project.artifactId}.jar");
+        List<String> jars;
+        try (Stream<Path> files = Files.list(release.file("api"))) {
+            jars = files.map(jar -> jar.getFileName().toString()).toList();
+        }
+        assertThat(jars).isNotEmpty().allSatisfy(jar -> {
+            String module = jar.equals("quarkus-rowlock.jar") ? "quarkus/runtime" : jar.replaceAll("^rowlock-|\\.jar$", "");
+            assertThat(ProjectLayout.root().resolve("src/" + module + "/pom.xml")).content()
+                    .contains("japicmp-maven-plugin")
+                    .doesNotContain("api-of-" + release + "-is-kept");
+        });
+    }
+}
