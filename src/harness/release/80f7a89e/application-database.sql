@@ -707,36 +707,36 @@ COMMENT ON VIEW rowlock.v_positions IS 'The positions that rowlock.consume has s
 -- Data for Name: consumer_position; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.consumer_position VALUES ('unlisted-sql-shop', 'orders', 0, 5, NULL, NULL, 1, '2026-12-27 00:09:25.133928+00');
+INSERT INTO rowlock.consumer_position VALUES ('unlisted-sql-shop', 'orders', 0, 5, NULL, NULL, 1, '2026-12-27 00:22:14.593568+00');
 
 
 --
 -- Data for Name: outbox; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox VALUES (3, '2026-12-27 00:09:32.656167+00', 27, 0, '', 'shop_app', 'unlisted-sql-shop', '\x6b6579', '\x756e636f6e6669726d6564', '{unit}', '{"\\x6772c3b6c39f65"}');
-INSERT INTO rowlock.outbox VALUES (4, '2026-12-27 00:09:34.052723+00', 23, 0, '', 'shop_app', 'unlisted-sql-shop', '\x6b6579', '\x70656e64696e67', '{unit}', '{"\\x6772c3b6c39f65"}');
+INSERT INTO rowlock.outbox VALUES (3, '2026-12-27 00:22:20.20055+00', 27, 0, '', 'shop_app', 'unlisted-sql-shop', '\x6b6579', '\x756e636f6e6669726d6564', '{unit}', '{"\\x6772c3b6c39f65"}');
+INSERT INTO rowlock.outbox VALUES (4, '2026-12-27 00:22:21.639973+00', 23, 0, '', 'shop_app', 'unlisted-sql-shop', '\x6b6579', '\x70656e64696e67', '{unit}', '{"\\x6772c3b6c39f65"}');
 
 
 --
 -- Data for Name: outbox_batch; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox_batch VALUES ('150ef077-9644-470f-8297-f822a6f3ce98:0', 5885481294311675023, 1, 0, 1, '{3}');
+INSERT INTO rowlock.outbox_batch VALUES ('b544e7c4-7e9e-4477-9257-af4807c633d2:0', 5744805943569107755, 1, 0, 1, '{3}');
 
 
 --
 -- Data for Name: outbox_parked; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox_parked VALUES (2, '2026-12-27 00:09:25.397857+00', 22, 1, 'shop_app', 'unlisted-sql-shop', '\x6b6579', '\x7061726b6564', '{unit}', '{"\\x6772c3b6c39f65"}', 'UNKNOWN_PARTITION', 'Topic unlisted-sql-shop has no partition 1', '2026-12-27 00:09:26.489778+00');
+INSERT INTO rowlock.outbox_parked VALUES (2, '2026-12-27 00:22:14.708649+00', 22, 1, 'shop_app', 'unlisted-sql-shop', '\x6b6579', '\x7061726b6564', '{unit}', '{"\\x6772c3b6c39f65"}', 'UNKNOWN_PARTITION', 'Topic unlisted-sql-shop has no partition 1', '2026-12-27 00:22:15.391593+00');
 
 
 --
 -- Data for Name: outbox_relay; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox_relay VALUES (true, 'AaLnCjoGRNKXfGHkvTl0BQ', 1, 1684999546219054207, '2026-12-27 00:06:30.643415+00', '2026-12-27 00:09:32.944303+00');
+INSERT INTO rowlock.outbox_relay VALUES (true, 'IZjAKGgdSXSUjY-br0DnLw', 1, 457682976667383174, '2026-12-27 00:18:58.638595+00', '2026-12-27 00:22:20.431631+00');
 
 
 --

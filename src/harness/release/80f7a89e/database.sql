@@ -3592,103 +3592,103 @@ COMMENT ON VIEW rowlock.v_users IS 'One row for each SCRAM credential, without s
 -- Data for Name: change; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.change VALUES (1, '{1}', '{}', '{}', false, '2026-12-27 00:08:17.68736+00', false, '{}', false, '7687a121-7519-499c-9e27-6549cac8d95a', '{authenticating-node,cluster-secret,feature,node-features}', '\x01');
-INSERT INTO rowlock.change VALUES (2, '{}', '{}', '{}', false, '2026-12-27 00:08:23.845921+00', false, '{}', false, '0eda2612-ef19-47cd-94ba-9033fbf26bb1', '{scram-credential,scram-decoy-key}', '\x01');
-INSERT INTO rowlock.change VALUES (3, '{}', '{}', '{}', false, '2026-12-27 00:08:29.833728+00', true, '{}', false, 'f71ae00e-2e88-4c69-a5ab-f7ab08b739a8', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (4, '{}', '{}', '{}', false, '2026-12-27 00:08:30.188302+00', true, '{}', false, '8473fe56-88db-422f-a027-298d426fbeae', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (5, '{}', '{3125b03a-7c1b-47f6-b64c-3945148103b8,3968d3c5-c74c-4e42-aaac-ae60256b3090,03af91b2-b40b-4d30-a77d-b7fcf507995a,1925224a-4c2c-4d44-9b8a-a87f2fce80f3}', '{}', false, '2026-12-27 00:08:30.812302+00', false, '{}', false, 'c2f5115e-bab1-4f7d-94b1-79f2bce6d182', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (6, '{}', '{}', '{}', false, '2026-12-27 00:08:34.714324+00', false, '{}', false, '390f6aef-aa7f-490a-9108-6189f4bb7119', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (7, '{}', '{}', '{}', false, '2026-12-27 00:08:57.366564+00', false, '{}', false, 'f847a071-332e-45e1-a100-f41c5cf85071', '{scram-credential}', '\x01');
-INSERT INTO rowlock.change VALUES (8, '{}', '{}', '{}', false, '2026-12-27 00:08:57.907065+00', false, '{}', false, '2bff2818-1c50-481a-960b-b5a5b561279d', '{scram-credential}', '\x01');
-INSERT INTO rowlock.change VALUES (9, '{}', '{}', '{}', false, '2026-12-27 00:08:58.323845+00', false, '{}', false, '22fe6d9c-0f51-4b65-8b5b-18f5827780ab', '{acl}', '\x01');
-INSERT INTO rowlock.change VALUES (10, '{}', '{}', '{}', false, '2026-12-27 00:08:58.706169+00', false, '{}', false, '5c593827-e78d-4cba-aaf2-ba0aea565d92', '{quota}', '\x01');
-INSERT INTO rowlock.change VALUES (11, '{}', '{f831056e-e511-4717-a029-1c6f97a66f5f}', '{}', false, '2026-12-27 00:08:59.055214+00', false, '{}', false, '74a34f26-dcfe-4139-8ef3-d1f09f320a99', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (12, '{}', '{a7ff2180-c2fa-4b24-bd44-f5a31b146333}', '{}', false, '2026-12-27 00:09:01.455825+00', false, '{}', false, '16fe4ece-929c-49a8-a3a7-31ab45e24f1a', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (13, '{}', '{}', '{}', false, '2026-12-27 00:09:01.89203+00', false, '{}', false, '853d438c-7a33-4b29-82e7-44af178356be', '{group-config}', '\x01');
-INSERT INTO rowlock.change VALUES (14, '{}', '{}', '{}', false, '2026-12-27 00:09:02.011465+00', false, '{}', false, 'f207b387-1f12-48c1-bf96-b59c29e1d6f9', '{group-config}', '\x01');
-INSERT INTO rowlock.change VALUES (15, '{}', '{}', '{}', false, '2026-12-27 00:09:02.251483+00', false, '{}', false, 'ea7c1aaf-3cd3-4433-8234-8f45f98972b7', '{group-config}', '\x01');
-INSERT INTO rowlock.change VALUES (16, '{}', '{150ef077-9644-470f-8297-f822a6f3ce98}', '{}', false, '2026-12-27 00:09:24.268217+00', false, '{}', false, 'ecda4601-8ef5-4f69-80cc-3294d025b71d', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (17, '{}', '{}', '{}', false, '2026-12-27 00:09:24.523032+00', false, '{}', false, 'dac2fcb3-3ac4-47f1-a6e6-51bf25c73b6a', '{acl}', '\x01');
-INSERT INTO rowlock.change VALUES (18, '{}', '{0967e0b4-1831-4af4-aed3-b0c11434a009}', '{}', false, '2026-12-27 00:09:26.788511+00', false, '{}', false, '8561ef8b-6d2f-445c-948b-9212547d9e53', '{}', '\x01');
-INSERT INTO rowlock.change VALUES (19, '{}', '{}', '{}', false, '2026-12-27 00:09:26.994609+00', false, '{}', false, '2191b6cc-3395-4e7a-b1b1-0300bab42679', '{acl}', '\x01');
-INSERT INTO rowlock.change VALUES (20, '{}', '{6a834934-1215-4104-b652-13c09f8cc628}', '{}', false, '2026-12-27 00:09:33.244933+00', false, '{}', false, '715b316a-2060-4dec-95f1-d8b7d28e742f', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (1, '{1}', '{}', '{}', false, '2026-12-27 00:21:08.181216+00', false, '{}', false, '896cdac2-e255-4783-a934-891631be7e5d', '{authenticating-node,cluster-secret,feature,node-features}', '\x01');
+INSERT INTO rowlock.change VALUES (2, '{}', '{}', '{}', false, '2026-12-27 00:21:13.188524+00', false, '{}', false, '444a4e0f-4494-4253-b48f-41c3425446a8', '{scram-credential,scram-decoy-key}', '\x01');
+INSERT INTO rowlock.change VALUES (3, '{}', '{}', '{}', false, '2026-12-27 00:21:17.080514+00', true, '{}', false, '644d72fa-2789-490b-8d29-a4ab735548bb', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (4, '{}', '{}', '{}', false, '2026-12-27 00:21:17.277337+00', true, '{}', false, 'ea0a81b6-8df7-4a0c-aab1-f967f30e301a', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (5, '{}', '{0b81adc4-7890-4d36-ab3e-83583d63a0e2,8eddb03e-9c7e-4819-8816-dddf7870a5e5,2f4390d7-2568-4c7a-bfd7-330efd52c3a6,4f80c790-7ca1-4cab-bd1b-2e7977fbe79d}', '{}', false, '2026-12-27 00:21:17.712457+00', false, '{}', false, 'b9b83d20-15b5-44b9-9975-ce2c66d6dfb0', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (6, '{}', '{}', '{}', false, '2026-12-27 00:21:19.754377+00', false, '{}', false, '8cd488f5-800f-4fdf-9554-a9e816d775e5', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (7, '{}', '{}', '{}', false, '2026-12-27 00:21:38.696455+00', false, '{}', false, '4c3aedcd-aab6-4cf9-b2f6-0e51a2f064e5', '{scram-credential}', '\x01');
+INSERT INTO rowlock.change VALUES (8, '{}', '{}', '{}', false, '2026-12-27 00:21:39.195009+00', false, '{}', false, '8d12d66c-93f5-482a-9456-868cb52bb04f', '{scram-credential}', '\x01');
+INSERT INTO rowlock.change VALUES (9, '{}', '{}', '{}', false, '2026-12-27 00:21:39.416014+00', false, '{}', false, '1d073fab-38a8-4113-9637-ef0a4ebf1622', '{acl}', '\x01');
+INSERT INTO rowlock.change VALUES (10, '{}', '{}', '{}', false, '2026-12-27 00:21:39.635654+00', false, '{}', false, 'caf585ca-78e9-4dd2-9c6e-2837360c6c4c', '{quota}', '\x01');
+INSERT INTO rowlock.change VALUES (11, '{}', '{20a9b162-1aff-40f7-8bc2-e0a259857b95}', '{}', false, '2026-12-27 00:21:39.751553+00', false, '{}', false, 'af072a25-b811-4108-8dad-9d905327deed', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (12, '{}', '{a1586800-0da9-4b7b-913a-63525a9b4428}', '{}', false, '2026-12-27 00:21:42.21706+00', false, '{}', false, 'a92c06e7-33b1-48a5-9970-0c5ed266c6c2', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (13, '{}', '{}', '{}', false, '2026-12-27 00:21:42.772865+00', false, '{}', false, '51840905-4fc9-4fe4-b2fa-4e26b12bb599', '{group-config}', '\x01');
+INSERT INTO rowlock.change VALUES (14, '{}', '{}', '{}', false, '2026-12-27 00:21:42.884199+00', false, '{}', false, '37673a72-53ba-4b2e-a8e3-9444531d07d1', '{group-config}', '\x01');
+INSERT INTO rowlock.change VALUES (15, '{}', '{}', '{}', false, '2026-12-27 00:21:43.011891+00', false, '{}', false, '58efc12b-ecc0-48c6-af3c-f828427421a3', '{group-config}', '\x01');
+INSERT INTO rowlock.change VALUES (16, '{}', '{b544e7c4-7e9e-4477-9257-af4807c633d2}', '{}', false, '2026-12-27 00:22:13.987535+00', false, '{}', false, '99c00db4-863f-4d90-b9fe-298987c43438', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (17, '{}', '{}', '{}', false, '2026-12-27 00:22:14.120053+00', false, '{}', false, 'fbecc288-7d3a-4774-b0d2-4ec77fe7655c', '{acl}', '\x01');
+INSERT INTO rowlock.change VALUES (18, '{}', '{85c0470e-ec41-41a9-b188-e4d76178c4a7}', '{}', false, '2026-12-27 00:22:15.632573+00', false, '{}', false, 'f7169e2e-21ff-4ee7-8a71-94cbbaeecb5c', '{}', '\x01');
+INSERT INTO rowlock.change VALUES (19, '{}', '{}', '{}', false, '2026-12-27 00:22:15.746046+00', false, '{}', false, 'ea78ea79-691c-46f1-b53e-f653ba5109d5', '{acl}', '\x01');
+INSERT INTO rowlock.change VALUES (20, '{}', '{27f61a74-602a-4703-a371-202460468f1d}', '{}', false, '2026-12-27 00:22:20.713151+00', false, '{}', false, '39b0f1af-1d54-413c-82ba-b6f082c25729', '{}', '\x01');
 
 
 --
 -- Data for Name: cluster; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.cluster VALUES (1, 'AaLnCjoGRNKXfGHkvTl0BQ', 20, 1, '6cedf508-5a0b-478e-b6ec-7be7eed28746', 0);
+INSERT INTO rowlock.cluster VALUES (1, 'IZjAKGgdSXSUjY-br0DnLw', 20, 1, 'e7f2aa46-d54d-4160-91b0-2d30ff4d655c', 0);
 
 
 --
 -- Data for Name: committed_offset; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.committed_offset VALUES ('set-by-admin', '1925224a-4c2c-4d44-9b8a-a87f2fce80f3', 0, 6, -1, '', '2026-12-27 00:08:49.865293+00', NULL, 6, '2026-12-27 00:08:49.865293+00');
-INSERT INTO rowlock.committed_offset VALUES ('billing', '3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 7, 0, 'größe', '2026-12-27 00:08:54.270716+00', NULL, NULL, NULL);
-INSERT INTO rowlock.committed_offset VALUES ('unlisted-pipeline', '3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 3, -1, '', '2026-12-27 00:09:00.081686+00', NULL, NULL, NULL);
-INSERT INTO rowlock.committed_offset VALUES ('empty-classic', 'a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 4, 0, '', '2026-12-27 00:09:05.541756+00', NULL, NULL, NULL);
-INSERT INTO rowlock.committed_offset VALUES ('empty-consumer', 'a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 4, 0, '', '2026-12-27 00:09:07.607546+00', NULL, NULL, NULL);
-INSERT INTO rowlock.committed_offset VALUES ('empty-streams', 'a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 4, 0, 'AgAAA7ssw9gA', '2026-12-27 00:09:11.266505+00', NULL, NULL, NULL);
-INSERT INTO rowlock.committed_offset VALUES ('active-streams', 'a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 4, 0, 'AgAAA7ssw9gA', '2026-12-27 00:09:15.657743+00', NULL, NULL, NULL);
+INSERT INTO rowlock.committed_offset VALUES ('set-by-admin', '2f4390d7-2568-4c7a-bfd7-330efd52c3a6', 0, 6, -1, '', '2026-12-27 00:21:31.487149+00', NULL, 6, '2026-12-27 00:21:31.487149+00');
+INSERT INTO rowlock.committed_offset VALUES ('billing', '8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 7, 0, 'größe', '2026-12-27 00:21:35.670902+00', NULL, NULL, NULL);
+INSERT INTO rowlock.committed_offset VALUES ('unlisted-pipeline', '8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 3, -1, '', '2026-12-27 00:21:40.905095+00', NULL, NULL, NULL);
+INSERT INTO rowlock.committed_offset VALUES ('empty-classic', 'a1586800-0da9-4b7b-913a-63525a9b4428', 0, 4, 0, '', '2026-12-27 00:21:46.466333+00', NULL, NULL, NULL);
+INSERT INTO rowlock.committed_offset VALUES ('empty-consumer', 'a1586800-0da9-4b7b-913a-63525a9b4428', 0, 4, 0, '', '2026-12-27 00:21:49.199918+00', NULL, NULL, NULL);
+INSERT INTO rowlock.committed_offset VALUES ('empty-streams', 'a1586800-0da9-4b7b-913a-63525a9b4428', 0, 4, 0, 'AgAAA7ssw9gA', '2026-12-27 00:21:54.351438+00', NULL, NULL, NULL);
+INSERT INTO rowlock.committed_offset VALUES ('active-streams', 'a1586800-0da9-4b7b-913a-63525a9b4428', 0, 4, 0, 'AgAAA7ssw9gA', '2026-12-27 00:21:59.098632+00', NULL, NULL, NULL);
 
 
 --
 -- Data for Name: config; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.config VALUES ('broker', '', 'log.cleaner.backoff.ms', '100', '2026-12-27 00:08:29.819327+00');
-INSERT INTO rowlock.config VALUES ('broker', '1', 'message.max.bytes', '2000000', '2026-12-27 00:08:30.179326+00');
-INSERT INTO rowlock.config VALUES ('topic', 'orders', 'retention.ms', '-1', '2026-12-27 00:08:30.718098+00');
-INSERT INTO rowlock.config VALUES ('topic', 'orders', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:08:30.718188+00');
-INSERT INTO rowlock.config VALUES ('topic', 'orders', 'segment.ms', '25000', '2026-12-27 00:08:30.718202+00');
-INSERT INTO rowlock.config VALUES ('topic', 'orders', 'index.interval.bytes', '128', '2026-12-27 00:08:30.71821+00');
-INSERT INTO rowlock.config VALUES ('topic', 'stamped', 'message.timestamp.type', 'LogAppendTime', '2026-12-27 00:08:30.718217+00');
-INSERT INTO rowlock.config VALUES ('topic', 'stamped', 'retention.ms', '-1', '2026-12-27 00:08:30.718224+00');
-INSERT INTO rowlock.config VALUES ('topic', 'stamped', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:08:30.718229+00');
-INSERT INTO rowlock.config VALUES ('topic', 'trimmed', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:08:30.718234+00');
-INSERT INTO rowlock.config VALUES ('topic', 'trimmed', 'retention.ms', '-1', '2026-12-27 00:08:30.718239+00');
-INSERT INTO rowlock.config VALUES ('topic', 'prices', 'cleanup.policy', 'compact', '2026-12-27 00:08:30.718244+00');
-INSERT INTO rowlock.config VALUES ('topic', 'prices', 'delete.retention.ms', '3000000000000', '2026-12-27 00:08:30.718248+00');
-INSERT INTO rowlock.config VALUES ('topic', 'prices', 'retention.ms', '-1', '2026-12-27 00:08:30.718252+00');
-INSERT INTO rowlock.config VALUES ('topic', 'prices', 'segment.ms', '25000', '2026-12-27 00:08:30.718257+00');
-INSERT INTO rowlock.config VALUES ('topic', 'prices', 'min.cleanable.dirty.ratio', '0.0', '2026-12-27 00:08:30.718262+00');
-INSERT INTO rowlock.config VALUES ('topic', 'prices', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:08:30.718266+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-transactions', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:08:59.048245+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-transactions', 'retention.ms', '-1', '2026-12-27 00:08:59.048293+00');
-INSERT INTO rowlock.config VALUES ('topic', 'jobs', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:09:01.439622+00');
-INSERT INTO rowlock.config VALUES ('topic', 'jobs', 'retention.ms', '-1', '2026-12-27 00:09:01.439664+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-shop', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:09:24.26461+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-shop', 'retention.ms', '-1', '2026-12-27 00:09:24.264654+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-cluster', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:09:26.782391+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-cluster', 'retention.ms', '-1', '2026-12-27 00:09:26.78243+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-journaled', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:09:33.2398+00');
-INSERT INTO rowlock.config VALUES ('topic', 'unlisted-journaled', 'retention.ms', '-1', '2026-12-27 00:09:33.239831+00');
+INSERT INTO rowlock.config VALUES ('broker', '', 'log.cleaner.backoff.ms', '100', '2026-12-27 00:21:17.072661+00');
+INSERT INTO rowlock.config VALUES ('broker', '1', 'message.max.bytes', '2000000', '2026-12-27 00:21:17.272172+00');
+INSERT INTO rowlock.config VALUES ('topic', 'orders', 'retention.ms', '-1', '2026-12-27 00:21:17.666373+00');
+INSERT INTO rowlock.config VALUES ('topic', 'orders', 'index.interval.bytes', '128', '2026-12-27 00:21:17.666416+00');
+INSERT INTO rowlock.config VALUES ('topic', 'orders', 'segment.ms', '25000', '2026-12-27 00:21:17.666423+00');
+INSERT INTO rowlock.config VALUES ('topic', 'orders', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:21:17.666428+00');
+INSERT INTO rowlock.config VALUES ('topic', 'stamped', 'message.timestamp.type', 'LogAppendTime', '2026-12-27 00:21:17.666433+00');
+INSERT INTO rowlock.config VALUES ('topic', 'stamped', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:21:17.666438+00');
+INSERT INTO rowlock.config VALUES ('topic', 'stamped', 'retention.ms', '-1', '2026-12-27 00:21:17.666443+00');
+INSERT INTO rowlock.config VALUES ('topic', 'trimmed', 'retention.ms', '-1', '2026-12-27 00:21:17.666447+00');
+INSERT INTO rowlock.config VALUES ('topic', 'trimmed', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:21:17.666451+00');
+INSERT INTO rowlock.config VALUES ('topic', 'prices', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:21:17.666456+00');
+INSERT INTO rowlock.config VALUES ('topic', 'prices', 'min.cleanable.dirty.ratio', '0.0', '2026-12-27 00:21:17.66646+00');
+INSERT INTO rowlock.config VALUES ('topic', 'prices', 'segment.ms', '25000', '2026-12-27 00:21:17.666465+00');
+INSERT INTO rowlock.config VALUES ('topic', 'prices', 'retention.ms', '-1', '2026-12-27 00:21:17.66647+00');
+INSERT INTO rowlock.config VALUES ('topic', 'prices', 'delete.retention.ms', '3000000000000', '2026-12-27 00:21:17.666474+00');
+INSERT INTO rowlock.config VALUES ('topic', 'prices', 'cleanup.policy', 'compact', '2026-12-27 00:21:17.666479+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-transactions', 'retention.ms', '-1', '2026-12-27 00:21:39.746996+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-transactions', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:21:39.747027+00');
+INSERT INTO rowlock.config VALUES ('topic', 'jobs', 'retention.ms', '-1', '2026-12-27 00:21:42.21267+00');
+INSERT INTO rowlock.config VALUES ('topic', 'jobs', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:21:42.212713+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-shop', 'retention.ms', '-1', '2026-12-27 00:22:13.980069+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-shop', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:22:13.980106+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-cluster', 'retention.ms', '-1', '2026-12-27 00:22:15.629252+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-sql-cluster', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:22:15.629314+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-journaled', 'retention.ms', '-1', '2026-12-27 00:22:20.698858+00');
+INSERT INTO rowlock.config VALUES ('topic', 'unlisted-journaled', 'message.timestamp.after.max.ms', '9223372036854775807', '2026-12-27 00:22:20.6989+00');
 
 
 --
 -- Data for Name: consumer_group; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.consumer_group VALUES ('set-by-admin', 36, 'Empty', '2026-12-27 00:08:49.865354+00', NULL, 0, NULL, NULL, NULL, 'classic', NULL, NULL, NULL, NULL);
-INSERT INTO rowlock.consumer_group VALUES ('billing', 59, 'Empty', '2026-12-27 00:08:54.378176+00', 'consumer', 2, NULL, NULL, '{}', 'classic', NULL, NULL, NULL, NULL);
-INSERT INTO rowlock.consumer_group VALUES ('unlisted-pipeline', 57, 'Empty', '2026-12-27 00:09:00.09202+00', NULL, 0, NULL, NULL, NULL, 'classic', NULL, NULL, NULL, NULL);
-INSERT INTO rowlock.consumer_group VALUES ('empty-classic', 18, 'Empty', '2026-12-27 00:09:05.55855+00', 'consumer', 2, NULL, NULL, '{}', 'classic', NULL, NULL, NULL, NULL);
-INSERT INTO rowlock.consumer_group VALUES ('empty-consumer', 54, 'Empty', '2026-12-27 00:09:07.644197+00', 'consumer', 3, 'uniform', NULL, '{}', 'consumer', 3, 0, 15, '\x');
-INSERT INTO rowlock.consumer_group VALUES ('empty-share', 31, 'Empty', '2026-12-27 00:09:09.203108+00', 'share', 3, 'simple', NULL, '{}', 'share', 3, 0, 15, '\x');
-INSERT INTO rowlock.consumer_group VALUES ('empty-streams', 51, 'Empty', '2026-12-27 00:09:11.333281+00', 'streams', 3, 'sticky', NULL, '{}', 'streams', 3, 0, 15, '\x0000000000010100000000000000000000ffffffff010000000002023002056a6f62730101010101000000000000ff0000000000');
-INSERT INTO rowlock.consumer_group VALUES ('active-consumer', 29, 'Stable', '2026-12-27 00:09:12.223225+00', 'consumer', 2, 'uniform', NULL, '{jobs}', 'consumer', 2, -6472038848476177603, 15, '\x');
-INSERT INTO rowlock.consumer_group VALUES ('active-share', 24, 'Stable', '2026-12-27 00:09:12.320214+00', 'share', 2, 'simple', NULL, '{jobs}', 'share', 2, -6472038848476177603, 15, '\x');
-INSERT INTO rowlock.consumer_group VALUES ('active-classic', 11, 'Stable', '2026-12-27 00:09:15.126887+00', 'consumer', 1, 'range', 'consumer-active-classic-7-66c67aff-6bfe-485a-8b09-cd7fe5e3cb33', '{jobs}', 'classic', NULL, NULL, NULL, NULL);
-INSERT INTO rowlock.consumer_group VALUES ('active-streams', 44, 'Stable', '2026-12-27 00:09:15.268829+00', 'streams', 2, 'sticky', NULL, '{jobs}', 'streams', 2, -6472038848476177603, 15, '\x0000000000010100000000000000000000ffffffff010000000002023002056a6f62730101010101000000000000ff0000000000');
+INSERT INTO rowlock.consumer_group VALUES ('set-by-admin', 36, 'Empty', '2026-12-27 00:21:31.487228+00', NULL, 0, NULL, NULL, NULL, 'classic', NULL, NULL, NULL, NULL);
+INSERT INTO rowlock.consumer_group VALUES ('billing', 59, 'Empty', '2026-12-27 00:21:35.741641+00', 'consumer', 2, NULL, NULL, '{}', 'classic', NULL, NULL, NULL, NULL);
+INSERT INTO rowlock.consumer_group VALUES ('unlisted-pipeline', 57, 'Empty', '2026-12-27 00:21:40.90586+00', NULL, 0, NULL, NULL, NULL, 'classic', NULL, NULL, NULL, NULL);
+INSERT INTO rowlock.consumer_group VALUES ('empty-classic', 18, 'Empty', '2026-12-27 00:21:46.479916+00', 'consumer', 2, NULL, NULL, '{}', 'classic', NULL, NULL, NULL, NULL);
+INSERT INTO rowlock.consumer_group VALUES ('empty-consumer', 54, 'Empty', '2026-12-27 00:21:49.270609+00', 'consumer', 3, 'uniform', NULL, '{}', 'consumer', 3, 0, 15, '\x');
+INSERT INTO rowlock.consumer_group VALUES ('empty-share', 31, 'Empty', '2026-12-27 00:21:51.097911+00', 'share', 3, 'simple', NULL, '{}', 'share', 3, 0, 15, '\x');
+INSERT INTO rowlock.consumer_group VALUES ('empty-streams', 51, 'Empty', '2026-12-27 00:21:54.525828+00', 'streams', 3, 'sticky', NULL, '{}', 'streams', 3, 0, 15, '\x0000000000010100000000000000000000ffffffff010000000002023002056a6f62730101010101000000000000ff0000000000');
+INSERT INTO rowlock.consumer_group VALUES ('active-consumer', 29, 'Stable', '2026-12-27 00:21:55.427143+00', 'consumer', 2, 'uniform', NULL, '{jobs}', 'consumer', 2, 9118892267715040409, 15, '\x');
+INSERT INTO rowlock.consumer_group VALUES ('active-share', 24, 'Stable', '2026-12-27 00:21:55.672447+00', 'share', 2, 'simple', NULL, '{jobs}', 'share', 2, 9118892267715040409, 15, '\x');
+INSERT INTO rowlock.consumer_group VALUES ('active-streams', 44, 'Stable', '2026-12-27 00:21:58.553403+00', 'streams', 2, 'sticky', NULL, '{jobs}', 'streams', 2, 9118892267715040409, 15, '\x0000000000010100000000000000000000ffffffff010000000002023002056a6f62730101010101000000000000ff0000000000');
+INSERT INTO rowlock.consumer_group VALUES ('active-classic', 11, 'Stable', '2026-12-27 00:21:58.699805+00', 'consumer', 1, 'range', 'consumer-active-classic-7-19522ab0-a3a1-4181-951a-2ec1abfd3918', '{jobs}', 'classic', NULL, NULL, NULL, NULL);
 
 
 --
 -- Data for Name: consumer_position; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.consumer_position VALUES ('unlisted-sql-cluster', '3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 5, NULL, 0, 0, '-infinity', '2026-12-27 00:09:27.40407+00');
+INSERT INTO rowlock.consumer_position VALUES ('unlisted-sql-cluster', '8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 5, NULL, 0, 0, '-infinity', '2026-12-27 00:22:16.169523+00');
 
 
 --
@@ -3777,87 +3777,87 @@ INSERT INTO rowlock.coordinator_slot VALUES (63, 1, 1, 1, 1);
 -- Data for Name: entry; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.entry VALUES ('node-features', '{1}', '{1,AUTO,group.version=1,rowlock.journal.version=1,rowlock.outbox.version=1,rowlock.security.version=1,rowlock.slot.version=1,rowlock.topic.config.version=1,share.version=2,streams.version=1,transaction.version=2}', '2026-12-27 00:08:16.657027+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.journal.version}', '{1}', '2026-12-27 00:08:16.662988+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{group.version}', '{1}', '2026-12-27 00:08:16.663034+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.slot.version}', '{1}', '2026-12-27 00:08:16.663061+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{transaction.version}', '{2}', '2026-12-27 00:08:16.663067+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{share.version}', '{2}', '2026-12-27 00:08:16.663073+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.security.version}', '{1}', '2026-12-27 00:08:16.663079+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.topic.config.version}', '{1}', '2026-12-27 00:08:16.663117+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{streams.version}', '{1}', '2026-12-27 00:08:16.663124+00');
-INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.outbox.version}', '{1}', '2026-12-27 00:08:16.66313+00');
-INSERT INTO rowlock.entry VALUES ('authenticating-node', '{1}', '{false,User:ANONYMOUS,User:admin}', '2026-12-27 00:08:16.676146+00');
-INSERT INTO rowlock.entry VALUES ('cluster-secret', '{current}', '{hW7rY+gAtDIeNj/fPhpuBZqbu8j6ZUoiPqWqqtCZtAQ=}', '2026-12-27 00:08:16.681049+00');
-INSERT INTO rowlock.entry VALUES ('scram-decoy-key', '{key}', '{QIKgKoAyKbk5173BcRPDhT+HwpGrfvot2mIyt66j/VE=}', '2026-12-27 00:08:23.824128+00');
-INSERT INTO rowlock.entry VALUES ('scram-credential', '{admin,SCRAM-SHA-512}', '{4096,dXdjNmo2cTFxMmdvcnJ0Z3N2amJvN2lzOA==,GJmqSJajHgzaob/XphTW5kLy8ieVcvfvqQZYc1GTbRYdPR1Awg5Yjm2DZGK5zXXGyIoXe4f1vg8ZqEJBwNFv/A==,Vrnr7E+xc5uRP9yV0rlGXRcPBItGOHgZjRAoJgvC5brH8tLweWDsFXEdbpiILrTiFrQw0r4Nb/s5HRSOc3PvEg==}', '2026-12-27 00:08:23.842596+00');
-INSERT INTO rowlock.entry VALUES ('scram-credential', '{admin,SCRAM-SHA-256}', '{4096,Zmhyc2NxZDBuZmpxb3Z6OWpjbnhqNjhvZw==,drR2TrJOE/GfrUaKdFRjoEvx4ZZBNm1sDWY0sgI+nFw=,yCIJ7ej/loDL/oYOPfqiHL+4OhvhLPK4Nl5viL0Bb/U=}', '2026-12-27 00:08:23.842641+00');
-INSERT INTO rowlock.entry VALUES ('scram-credential', '{alice,SCRAM-SHA-256}', '{4096,MWphZzM0M3k2bGltMDVvdHYzNXhsNTFmM2g=,sss9EDn9dzuY3XzZsafO2+6Mc2GRnJh93as11sYhvSA=,jf8R7nOq1e6VNPTbiXCGA1i++9lQVvg8fX1k6cPXiag=}', '2026-12-27 00:08:57.360681+00');
-INSERT INTO rowlock.entry VALUES ('scram-credential', '{alice,SCRAM-SHA-512}', '{4096,MjNxcmF2N2d4aWk0bHhrN2c2MnZ5eWVvYg==,aS1tZnuekY9QKawFV+x8330E/yQAwwtr40ikuZjSdwVQEs5wx9/OazGJeu0ELwVbovXFlqVxHzCF3DzJ0Ej69w==,r5ASXgyoGLzBe6Eoar+QZXBY2hKIUxaf1Kh6FGJu9X7ssC5cxNkYMNw0DiD4eovLsCO+u3oCZ1hYfP4m6BQAoA==}', '2026-12-27 00:08:57.903899+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,prices,User:alice,*,READ,ALLOW}', '{}', '2026-12-27 00:08:58.310379+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,orders,User:alice,*,READ,ALLOW}', '{}', '2026-12-27 00:08:58.310422+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TRANSACTIONAL_ID,LITERAL,größe,User:alice,*,WRITE,ALLOW}', '{}', '2026-12-27 00:08:58.310435+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,PREFIXED,pri,User:alice,127.0.0.1,ALL,DENY}', '{}', '2026-12-27 00:08:58.310442+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{GROUP,LITERAL,*,User:alice,*,READ,ALLOW}', '{}', '2026-12-27 00:08:58.310449+00');
-INSERT INTO rowlock.entry VALUES ('quota', '{"","",=192.0.2.1,connection_creation_rate}', '{20.0}', '2026-12-27 00:08:58.690089+00');
-INSERT INTO rowlock.entry VALUES ('quota', '{"",=batch,"",request_percentage}', '{12.5}', '2026-12-27 00:08:58.690173+00');
-INSERT INTO rowlock.entry VALUES ('quota', '{=alice,"","",producer_byte_rate}', '{1000000.0}', '2026-12-27 00:08:58.690186+00');
-INSERT INTO rowlock.entry VALUES ('quota', '{=alice,=reports,"",consumer_byte_rate}', '{2000000.0}', '2026-12-27 00:08:58.690193+00');
-INSERT INTO rowlock.entry VALUES ('group-config', '{empty-share,share.auto.offset.reset}', '{earliest}', '2026-12-27 00:09:01.875168+00');
-INSERT INTO rowlock.entry VALUES ('group-config', '{empty-share,share.delivery.count.limit}', '{10}', '2026-12-27 00:09:02.000782+00');
-INSERT INTO rowlock.entry VALUES ('group-config', '{empty-streams,streams.initial.rebalance.delay.ms}', '{0}', '2026-12-27 00:09:02.242256+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,unlisted-sql-shop,User:shop_app,*,WRITE,ALLOW}', '{}', '2026-12-27 00:09:24.518353+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{GROUP,LITERAL,unlisted-sql-shop,User:shop_app,*,READ,ALLOW}', '{}', '2026-12-27 00:09:24.5184+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,orders,User:shop_app,*,READ,ALLOW}', '{}', '2026-12-27 00:09:24.51841+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{GROUP,LITERAL,unlisted-sql-cluster,User:shop_app,*,READ,ALLOW}', '{}', '2026-12-27 00:09:26.987506+00');
-INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,unlisted-sql-cluster,User:shop_app,*,WRITE,ALLOW}', '{}', '2026-12-27 00:09:26.987575+00');
+INSERT INTO rowlock.entry VALUES ('node-features', '{1}', '{1,AUTO,group.version=1,rowlock.journal.version=1,rowlock.outbox.version=1,rowlock.security.version=1,rowlock.slot.version=1,rowlock.topic.config.version=1,share.version=2,streams.version=1,transaction.version=2}', '2026-12-27 00:21:07.405995+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.journal.version}', '{1}', '2026-12-27 00:21:07.408257+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.slot.version}', '{1}', '2026-12-27 00:21:07.408282+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{group.version}', '{1}', '2026-12-27 00:21:07.408308+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{transaction.version}', '{2}', '2026-12-27 00:21:07.408316+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{share.version}', '{2}', '2026-12-27 00:21:07.408321+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.topic.config.version}', '{1}', '2026-12-27 00:21:07.408326+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.security.version}', '{1}', '2026-12-27 00:21:07.408338+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{streams.version}', '{1}', '2026-12-27 00:21:07.408344+00');
+INSERT INTO rowlock.entry VALUES ('feature', '{rowlock.outbox.version}', '{1}', '2026-12-27 00:21:07.408349+00');
+INSERT INTO rowlock.entry VALUES ('authenticating-node', '{1}', '{false,User:ANONYMOUS,User:admin}', '2026-12-27 00:21:07.414282+00');
+INSERT INTO rowlock.entry VALUES ('cluster-secret', '{current}', '{JF8lH9VENfjrK5YW5WpxBEducuDKqWfubJsd1c5fjKw=}', '2026-12-27 00:21:07.420306+00');
+INSERT INTO rowlock.entry VALUES ('scram-decoy-key', '{key}', '{XteowRKVjIWD3B0Api4waTZn7J68Um92oZkVGl33MrA=}', '2026-12-27 00:21:13.175759+00');
+INSERT INTO rowlock.entry VALUES ('scram-credential', '{admin,SCRAM-SHA-512}', '{4096,YTg5anNkNmptczVnbDd5ZjVsNHlmZXczYw==,GaUt8Z2NKYZG8DGwU0TScyJlEKMSx1dtrJRQifNzLhf41pM3U9M9+PyDTtrDgf7ZoCliE/yNOzD7O3T2Qsujsg==,3KHTfiCZWvCugt5Fu1zipF+RCwENfgcMaAdUY9kVmd88vHn6vjbEayZJ5OnkPotZPpt4yQugFWZbLje/ik2RuA==}', '2026-12-27 00:21:13.181644+00');
+INSERT INTO rowlock.entry VALUES ('scram-credential', '{admin,SCRAM-SHA-256}', '{4096,ajJzeDE0ZnhkaThjNGVkNDdsZHlqMmd5eg==,N4zGvsZcZQuO2+kslNiyQL2erKRuBSfbyi2bKTtl/3o=,kafpBroncqagunxiTMkfx1aBZ/XsEQFZ7L/SC70Q1xA=}', '2026-12-27 00:21:13.181685+00');
+INSERT INTO rowlock.entry VALUES ('scram-credential', '{alice,SCRAM-SHA-256}', '{4096,Njgwd2FqazdvZzRucWh1bmpsbGpzZ2RxdA==,H7AFH46SnEmXdiubfK7uSZQi+qZBDU9cdeyNc8ulgDg=,fxlzMvSquhfWDkJViueGAqQ8g9mBRDEwOt+VyQ0/m0o=}', '2026-12-27 00:21:38.683404+00');
+INSERT INTO rowlock.entry VALUES ('scram-credential', '{alice,SCRAM-SHA-512}', '{4096,MW9qNDh5MXE0c2c4ejU1bHBobmY3c2wzaG4=,KQ4RGuBYzG+xkNPMGl2lvms2sSSxbQvOhFph1C4R9J1IIs9lbjXEZdcTpnjCo8Pbx7XrclXIMon4F/5mQdwrvA==,OtRUfJf6YS+0nSYq4ck2VbraEeYnuqXZVsMh/vJt8bJKoWaAWqGEBgfbm7Dj758EtCIGUFv8/bWSOx2D1kkTyw==}', '2026-12-27 00:21:39.189121+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,prices,User:alice,*,READ,ALLOW}', '{}', '2026-12-27 00:21:39.414298+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,orders,User:alice,*,READ,ALLOW}', '{}', '2026-12-27 00:21:39.414339+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TRANSACTIONAL_ID,LITERAL,größe,User:alice,*,WRITE,ALLOW}', '{}', '2026-12-27 00:21:39.414351+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,PREFIXED,pri,User:alice,127.0.0.1,ALL,DENY}', '{}', '2026-12-27 00:21:39.414358+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{GROUP,LITERAL,*,User:alice,*,READ,ALLOW}', '{}', '2026-12-27 00:21:39.414365+00');
+INSERT INTO rowlock.entry VALUES ('quota', '{"","",=192.0.2.1,connection_creation_rate}', '{20.0}', '2026-12-27 00:21:39.611775+00');
+INSERT INTO rowlock.entry VALUES ('quota', '{"",=batch,"",request_percentage}', '{12.5}', '2026-12-27 00:21:39.611807+00');
+INSERT INTO rowlock.entry VALUES ('quota', '{=alice,=reports,"",consumer_byte_rate}', '{2000000.0}', '2026-12-27 00:21:39.611818+00');
+INSERT INTO rowlock.entry VALUES ('quota', '{=alice,"","",producer_byte_rate}', '{1000000.0}', '2026-12-27 00:21:39.611825+00');
+INSERT INTO rowlock.entry VALUES ('group-config', '{empty-share,share.auto.offset.reset}', '{earliest}', '2026-12-27 00:21:42.769928+00');
+INSERT INTO rowlock.entry VALUES ('group-config', '{empty-share,share.delivery.count.limit}', '{10}', '2026-12-27 00:21:42.874911+00');
+INSERT INTO rowlock.entry VALUES ('group-config', '{empty-streams,streams.initial.rebalance.delay.ms}', '{0}', '2026-12-27 00:21:43.006786+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,unlisted-sql-shop,User:shop_app,*,WRITE,ALLOW}', '{}', '2026-12-27 00:22:14.108006+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{GROUP,LITERAL,unlisted-sql-shop,User:shop_app,*,READ,ALLOW}', '{}', '2026-12-27 00:22:14.10804+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,orders,User:shop_app,*,READ,ALLOW}', '{}', '2026-12-27 00:22:14.10805+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{GROUP,LITERAL,unlisted-sql-cluster,User:shop_app,*,READ,ALLOW}', '{}', '2026-12-27 00:22:15.740732+00');
+INSERT INTO rowlock.entry VALUES ('acl', '{TOPIC,LITERAL,unlisted-sql-cluster,User:shop_app,*,WRITE,ALLOW}', '{}', '2026-12-27 00:22:15.740799+00');
 
 
 --
 -- Data for Name: flyway_schema_history; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.flyway_schema_history VALUES (0, NULL, '<< Flyway Schema Creation >>', 'SCHEMA', '"rowlock"', NULL, 'postgres', '2026-12-27 00:08:07.453335', 0, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (1, '1', 'cluster metadata', 'SQL', 'db/migration/V1__cluster_metadata.sql', 2114652267, 'postgres', '2026-12-27 00:08:08.050087', 498, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (2, '2', 'groups', 'SQL', 'db/migration/V2__groups.sql', -815659835, 'postgres', '2026-12-27 00:08:09.023822', 239, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (3, '3', 'progress and group views', 'SQL', 'db/migration/V3__progress_and_group_views.sql', 74420765, 'postgres', '2026-12-27 00:08:09.380737', 175, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (4, '4', 'slot tenure', 'SQL', 'db/migration/V4__slot_tenure.sql', -1438994166, 'postgres', '2026-12-27 00:08:09.63073', 33, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (5, '5', 'retention', 'SQL', 'db/migration/V5__retention.sql', -1805616666, 'postgres', '2026-12-27 00:08:09.77771', 94, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (6, '6', 'settings at run time', 'SQL', 'db/migration/V6__settings_at_run_time.sql', -1836622465, 'postgres', '2026-12-27 00:08:09.96309', 35, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (7, '7', 'several nodes', 'SQL', 'db/migration/V7__several_nodes.sql', -1062797242, 'postgres', '2026-12-27 00:08:10.142777', 287, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (8, '8', 'offline replicas', 'SQL', 'db/migration/V8__offline_replicas.sql', -1083029707, 'postgres', '2026-12-27 00:08:10.554573', 32, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (9, '9', 'reassignments', 'SQL', 'db/migration/V9__reassignments.sql', -1926636671, 'postgres', '2026-12-27 00:08:10.668523', 92, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (10, '10', 'drain plan', 'SQL', 'db/migration/V10__drain_plan.sql', -1861952331, 'postgres', '2026-12-27 00:08:10.857364', 20, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (11, '11', 'standby replicas', 'SQL', 'db/migration/V11__standby_replicas.sql', 2056853675, 'postgres', '2026-12-27 00:08:10.966898', 46, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (12, '12', 'older than before', 'SQL', 'db/migration/V12__older_than_before.sql', -1096109906, 'postgres', '2026-12-27 00:08:11.099229', 210, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (13, '13', 'moved before it was lost', 'SQL', 'db/migration/V13__moved_before_it_was_lost.sql', -1492195065, 'postgres', '2026-12-27 00:08:11.3728', 121, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (14, '14', 'silent leaders', 'SQL', 'db/migration/V14__silent_leaders.sql', -2143985296, 'postgres', '2026-12-27 00:08:11.563453', 24, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (15, '15', 'not without a living node', 'SQL', 'db/migration/V15__not_without_a_living_node.sql', 1599679939, 'postgres', '2026-12-27 00:08:11.647509', 11, true);
-INSERT INTO rowlock.flyway_schema_history VALUES (16, '16', 'announce changes', 'SQL', 'db/migration/V16__announce_changes.sql', -315775220, 'postgres', '2026-12-27 00:08:11.714428', 17, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (0, NULL, '<< Flyway Schema Creation >>', 'SCHEMA', '"rowlock"', NULL, 'postgres', '2026-12-27 00:20:58.162828', 0, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (1, '1', 'cluster metadata', 'SQL', 'db/migration/V1__cluster_metadata.sql', 2114652267, 'postgres', '2026-12-27 00:20:58.582181', 563, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (2, '2', 'groups', 'SQL', 'db/migration/V2__groups.sql', -815659835, 'postgres', '2026-12-27 00:20:59.70219', 328, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (3, '3', 'progress and group views', 'SQL', 'db/migration/V3__progress_and_group_views.sql', 74420765, 'postgres', '2026-12-27 00:21:00.175241', 167, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (4, '4', 'slot tenure', 'SQL', 'db/migration/V4__slot_tenure.sql', -1438994166, 'postgres', '2026-12-27 00:21:00.457848', 27, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (5, '5', 'retention', 'SQL', 'db/migration/V5__retention.sql', -1805616666, 'postgres', '2026-12-27 00:21:00.56202', 122, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (6, '6', 'settings at run time', 'SQL', 'db/migration/V6__settings_at_run_time.sql', -1836622465, 'postgres', '2026-12-27 00:21:00.790692', 64, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (7, '7', 'several nodes', 'SQL', 'db/migration/V7__several_nodes.sql', -1062797242, 'postgres', '2026-12-27 00:21:00.990203', 324, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (8, '8', 'offline replicas', 'SQL', 'db/migration/V8__offline_replicas.sql', -1083029707, 'postgres', '2026-12-27 00:21:01.511936', 24, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (9, '9', 'reassignments', 'SQL', 'db/migration/V9__reassignments.sql', -1926636671, 'postgres', '2026-12-27 00:21:01.671549', 72, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (10, '10', 'drain plan', 'SQL', 'db/migration/V10__drain_plan.sql', -1861952331, 'postgres', '2026-12-27 00:21:01.829046', 20, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (11, '11', 'standby replicas', 'SQL', 'db/migration/V11__standby_replicas.sql', 2056853675, 'postgres', '2026-12-27 00:21:01.928667', 131, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (12, '12', 'older than before', 'SQL', 'db/migration/V12__older_than_before.sql', -1096109906, 'postgres', '2026-12-27 00:21:02.177176', 120, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (13, '13', 'moved before it was lost', 'SQL', 'db/migration/V13__moved_before_it_was_lost.sql', -1492195065, 'postgres', '2026-12-27 00:21:02.348647', 76, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (14, '14', 'silent leaders', 'SQL', 'db/migration/V14__silent_leaders.sql', -2143985296, 'postgres', '2026-12-27 00:21:02.524276', 32, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (15, '15', 'not without a living node', 'SQL', 'db/migration/V15__not_without_a_living_node.sql', 1599679939, 'postgres', '2026-12-27 00:21:02.610983', 21, true);
+INSERT INTO rowlock.flyway_schema_history VALUES (16, '16', 'announce changes', 'SQL', 'db/migration/V16__announce_changes.sql', -315775220, 'postgres', '2026-12-27 00:21:02.683315', 20, true);
 
 
 --
 -- Data for Name: flyway_schema_history_2; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (1, '16', '<< Flyway Baseline >>', 'BASELINE', '<< Flyway Baseline >>', NULL, 'postgres', '2026-12-27 00:08:12.510384', 0, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (2, '17', 'displaced replicas', 'SQL', 'db/migration/V17__displaced_replicas.sql', -1542299992, 'postgres', '2026-12-27 00:08:12.742683', 62, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (3, '18', 'feature levels', 'SQL', 'db/migration/V18__feature_levels.sql', 697972985, 'postgres', '2026-12-27 00:08:12.865548', 95, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (4, '19', 'users', 'SQL', 'db/migration/V19__users.sql', 47580146, 'postgres', '2026-12-27 00:08:13.000247', 24, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (5, '20', 'acls', 'SQL', 'db/migration/V20__acls.sql', 1195662440, 'postgres', '2026-12-27 00:08:13.086582', 26, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (6, '21', 'quotas', 'SQL', 'db/migration/V21__quotas.sql', 29815700, 'postgres', '2026-12-27 00:08:13.151399', 37, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (7, '22', 'confirm access rights', 'SQL', 'db/migration/V22__confirm_access_rights.sql', -1099266381, 'postgres', '2026-12-27 00:08:13.235934', 27, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (8, '23', 'fencings', 'SQL', 'db/migration/V23__fencings.sql', -1698730508, 'postgres', '2026-12-27 00:08:13.297069', 44, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (9, '24', 'transactions', 'SQL', 'db/migration/V24__transactions.sql', -1315949757, 'postgres', '2026-12-27 00:08:13.409811', 145, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (10, '25', 'restored transactions', 'SQL', 'db/migration/V25__restored_transactions.sql', 657015284, 'postgres', '2026-12-27 00:08:13.651766', 70, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (11, '26', 'outbox', 'SQL', 'db/migration/V26__outbox.sql', -1236402053, 'postgres', '2026-12-27 00:08:13.807681', 194, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (12, '27', 'positions', 'SQL', 'db/migration/V27__positions.sql', 1971818725, 'postgres', '2026-12-27 00:08:14.101911', 192, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (13, '28', 'transaction operations', 'SQL', 'db/migration/V28__transaction_operations.sql', -1960579982, 'postgres', '2026-12-27 00:08:14.423778', 63, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (14, '29', 'large clusters', 'SQL', 'db/migration/V29__large_clusters.sql', -68890341, 'postgres', '2026-12-27 00:08:14.611306', 62, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (15, '30', 'epoch groups', 'SQL', 'db/migration/V30__epoch_groups.sql', 1126328548, 'postgres', '2026-12-27 00:08:14.746586', 105, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (16, '31', 'share state', 'SQL', 'db/migration/V31__share_state.sql', 1189371106, 'postgres', '2026-12-27 00:08:14.907317', 33, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (17, '32', 'group operations', 'SQL', 'db/migration/V32__group_operations.sql', -658977866, 'postgres', '2026-12-27 00:08:14.986961', 31, true);
-INSERT INTO rowlock.flyway_schema_history_2 VALUES (18, '33', 'schema registry', 'SQL', 'db/migration/V33__schema_registry.sql', -2144784624, 'postgres', '2026-12-27 00:08:15.050732', 40, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (1, '16', '<< Flyway Baseline >>', 'BASELINE', '<< Flyway Baseline >>', NULL, 'postgres', '2026-12-27 00:21:03.503163', 0, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (2, '17', 'displaced replicas', 'SQL', 'db/migration/V17__displaced_replicas.sql', -1542299992, 'postgres', '2026-12-27 00:21:03.837904', 42, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (3, '18', 'feature levels', 'SQL', 'db/migration/V18__feature_levels.sql', 697972985, 'postgres', '2026-12-27 00:21:03.966584', 77, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (4, '19', 'users', 'SQL', 'db/migration/V19__users.sql', 47580146, 'postgres', '2026-12-27 00:21:04.144292', 45, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (5, '20', 'acls', 'SQL', 'db/migration/V20__acls.sql', 1195662440, 'postgres', '2026-12-27 00:21:04.214911', 9, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (6, '21', 'quotas', 'SQL', 'db/migration/V21__quotas.sql', 29815700, 'postgres', '2026-12-27 00:21:04.312061', 46, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (7, '22', 'confirm access rights', 'SQL', 'db/migration/V22__confirm_access_rights.sql', -1099266381, 'postgres', '2026-12-27 00:21:04.406651', 46, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (8, '23', 'fencings', 'SQL', 'db/migration/V23__fencings.sql', -1698730508, 'postgres', '2026-12-27 00:21:04.509691', 50, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (9, '24', 'transactions', 'SQL', 'db/migration/V24__transactions.sql', -1315949757, 'postgres', '2026-12-27 00:21:04.582877', 123, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (10, '25', 'restored transactions', 'SQL', 'db/migration/V25__restored_transactions.sql', 657015284, 'postgres', '2026-12-27 00:21:04.784007', 71, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (11, '26', 'outbox', 'SQL', 'db/migration/V26__outbox.sql', -1236402053, 'postgres', '2026-12-27 00:21:04.909088', 167, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (12, '27', 'positions', 'SQL', 'db/migration/V27__positions.sql', 1971818725, 'postgres', '2026-12-27 00:21:05.231847', 115, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (13, '28', 'transaction operations', 'SQL', 'db/migration/V28__transaction_operations.sql', -1960579982, 'postgres', '2026-12-27 00:21:05.524713', 55, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (14, '29', 'large clusters', 'SQL', 'db/migration/V29__large_clusters.sql', -68890341, 'postgres', '2026-12-27 00:21:05.60736', 27, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (15, '30', 'epoch groups', 'SQL', 'db/migration/V30__epoch_groups.sql', 1126328548, 'postgres', '2026-12-27 00:21:05.687444', 83, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (16, '31', 'share state', 'SQL', 'db/migration/V31__share_state.sql', 1189371106, 'postgres', '2026-12-27 00:21:05.815582', 49, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (17, '32', 'group operations', 'SQL', 'db/migration/V32__group_operations.sql', -658977866, 'postgres', '2026-12-27 00:21:05.925683', 40, true);
+INSERT INTO rowlock.flyway_schema_history_2 VALUES (18, '33', 'schema registry', 'SQL', 'db/migration/V33__schema_registry.sql', -2144784624, 'postgres', '2026-12-27 00:21:06.034414', 81, true);
 
 
 --
@@ -3870,96 +3870,96 @@ INSERT INTO rowlock.flyway_schema_history_2 VALUES (18, '33', 'schema registry',
 -- Data for Name: group_member; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.group_member VALUES ('active-classic', 0, 'consumer-active-classic-7-66c67aff-6bfe-485a-8b09-cd7fe5e3cb33', NULL, 'consumer-active-classic-7', '/127.0.0.1', 1800000, 300000, '{range,cooperative-sticky}', '{"\\x00030000000100046a6f6273ffffffff00000000ffffffffffff","\\x00030000000100046a6f627300000004ffffffff00000000ffffffffffff"}', '\x00030000000100046a6f62730000000100000000ffffffff', '{"jobs": [0]}', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
-INSERT INTO rowlock.group_member VALUES ('active-streams', 0, '1QA0sJXWT5Gkun_RmnavIA', NULL, 'active-streams-a9527c1d-dbca-4f14-9a2d-80b17635b80a-StreamThread-1-consumer', '/127.0.0.1', 1800000, 300000, '{}', '{}', '\x', '{"active:0": [0]}', 2, NULL, '{}', NULL, '{}', NULL, '{"active:0": [0]}', '{"target": [{"id": "00000000-0000-0000-0000-000000000000", "name": "active:0", "partitions": [0]}], "assigned": [{"id": "00000000-0000-0000-0000-000000000000", "name": "active:0", "epochs": [2], "partitions": [0]}], "revoking": [], "previous_epoch": 1, "awaits_partitions": false}', '\x010100000000000000000000ffffffff010000000001000000002561393532376331642d646263612d346631342d396132642d383062313736333562383061ff0100000000');
-INSERT INTO rowlock.group_member VALUES ('active-consumer', 0, 'xsB7zNxeTvSUTndYNPuIAA', NULL, 'consumer-active-consumer-8', '/127.0.0.1', 1800000, 300000, '{}', '{}', '\x', '{"jobs": [0]}', 2, NULL, '{jobs}', NULL, '{}', NULL, '{"jobs": [0]}', '{"target": [{"id": "a7ff2180-c2fa-4b24-bd44-f5a31b146333", "name": "jobs", "partitions": [0]}], "assigned": [{"id": "a7ff2180-c2fa-4b24-bd44-f5a31b146333", "name": "jobs", "epochs": [2], "partitions": [0]}], "revoking": [], "previous_epoch": 0, "awaits_partitions": false}', '\x');
-INSERT INTO rowlock.group_member VALUES ('active-share', 0, 'SOpBbOG1QfqL5OFjSnppcQ', NULL, 'consumer-active-share-9', '/127.0.0.1', 1800000, 0, '{}', '{}', '\x', '{"jobs": [0]}', 2, NULL, '{jobs}', NULL, '{}', NULL, '{"jobs": [0]}', '{"target": [{"id": "a7ff2180-c2fa-4b24-bd44-f5a31b146333", "name": "jobs", "partitions": [0]}], "assigned": [{"id": "a7ff2180-c2fa-4b24-bd44-f5a31b146333", "name": "jobs", "epochs": [2], "partitions": [0]}], "revoking": [], "previous_epoch": 0, "awaits_partitions": false}', '\x');
+INSERT INTO rowlock.group_member VALUES ('active-streams', 0, '9sVajXirRvS0u9tQnDiapg', NULL, 'active-streams-fdb3eafd-a5bb-46a8-99e8-ed478b93e0b3-StreamThread-1-consumer', '/127.0.0.1', 1800000, 300000, '{}', '{}', '\x', '{"active:0": [0]}', 2, NULL, '{}', NULL, '{}', NULL, '{"active:0": [0]}', '{"target": [{"id": "00000000-0000-0000-0000-000000000000", "name": "active:0", "partitions": [0]}], "assigned": [{"id": "00000000-0000-0000-0000-000000000000", "name": "active:0", "epochs": [2], "partitions": [0]}], "revoking": [], "previous_epoch": 1, "awaits_partitions": false}', '\x010100000000000000000000ffffffff010000000001000000002566646233656166642d613562622d343661382d393965382d656434373862393365306233ff0100000000');
+INSERT INTO rowlock.group_member VALUES ('active-classic', 0, 'consumer-active-classic-7-19522ab0-a3a1-4181-951a-2ec1abfd3918', NULL, 'consumer-active-classic-7', '/127.0.0.1', 1800000, 300000, '{range,cooperative-sticky}', '{"\\x00030000000100046a6f6273ffffffff00000000ffffffffffff","\\x00030000000100046a6f627300000004ffffffff00000000ffffffffffff"}', '\x00030000000100046a6f62730000000100000000ffffffff', '{"jobs": [0]}', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+INSERT INTO rowlock.group_member VALUES ('active-consumer', 0, 'gOc3A_wlRs6RoAjYsqVj7w', NULL, 'consumer-active-consumer-8', '/127.0.0.1', 1800000, 300000, '{}', '{}', '\x', '{"jobs": [0]}', 2, NULL, '{jobs}', NULL, '{}', NULL, '{"jobs": [0]}', '{"target": [{"id": "a1586800-0da9-4b7b-913a-63525a9b4428", "name": "jobs", "partitions": [0]}], "assigned": [{"id": "a1586800-0da9-4b7b-913a-63525a9b4428", "name": "jobs", "epochs": [2], "partitions": [0]}], "revoking": [], "previous_epoch": 0, "awaits_partitions": false}', '\x');
+INSERT INTO rowlock.group_member VALUES ('active-share', 0, 'lwPn0QZeRoSKw9lwc3AEbw', NULL, 'consumer-active-share-9', '/127.0.0.1', 1800000, 0, '{}', '{}', '\x', '{"jobs": [0]}', 2, NULL, '{jobs}', NULL, '{}', NULL, '{"jobs": [0]}', '{"target": [{"id": "a1586800-0da9-4b7b-913a-63525a9b4428", "name": "jobs", "partitions": [0]}], "assigned": [{"id": "a1586800-0da9-4b7b-913a-63525a9b4428", "name": "jobs", "epochs": [2], "partitions": [0]}], "revoking": [], "previous_epoch": 0, "awaits_partitions": false}', '\x');
 
 
 --
 -- Data for Name: node; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.node VALUES (1, 1, 'b04acaba-2408-4880-a016-ea59d6f178b0', NULL, '2026-12-27 00:08:17.619199+00', 'ACTIVE');
+INSERT INTO rowlock.node VALUES (1, 1, '145b9838-bdaa-4390-bc23-565ac4c4dd58', NULL, '2026-12-27 00:21:08.017926+00', 'ACTIVE');
 
 
 --
 -- Data for Name: node_endpoint; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.node_endpoint VALUES (1, 'peer', '127.0.0.1', 15650, 'PLAINTEXT');
-INSERT INTO rowlock.node_endpoint VALUES (1, 'client', '127.0.0.1', 10617, 'PLAINTEXT');
-INSERT INTO rowlock.node_endpoint VALUES (1, 'secured', '127.0.0.1', 30356, 'SASL_PLAINTEXT');
+INSERT INTO rowlock.node_endpoint VALUES (1, 'peer', '127.0.0.1', 21788, 'PLAINTEXT');
+INSERT INTO rowlock.node_endpoint VALUES (1, 'client', '127.0.0.1', 27081, 'PLAINTEXT');
+INSERT INTO rowlock.node_endpoint VALUES (1, 'secured', '127.0.0.1', 29172, 'SASL_PLAINTEXT');
 
 
 --
 -- Data for Name: node_lease; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.node_lease VALUES (1, 1, '2026-12-27 00:09:39.186038+00', '2026-12-27 00:09:33.186039+00', '2026-12-27 00:08:17.67296+00', false);
+INSERT INTO rowlock.node_lease VALUES (1, 1, '2026-12-27 00:22:26.648231+00', '2026-12-27 00:22:20.648232+00', '2026-12-27 00:21:08.173969+00', false);
 
 
 --
 -- Data for Name: outbox; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox VALUES (3, '2026-12-27 00:09:33.058068+00', 27, 0, '', 'shop_app', 'unlisted-sql-cluster', '\x6b6579', '\x756e636f6e6669726d6564', '{unit}', '{"\\x6772c3b6c39f65"}');
-INSERT INTO rowlock.outbox VALUES (4, '2026-12-27 00:09:34.355667+00', 23, 0, '', 'shop_app', 'unlisted-sql-cluster', '\x6b6579', '\x70656e64696e67', '{unit}', '{"\\x6772c3b6c39f65"}');
+INSERT INTO rowlock.outbox VALUES (3, '2026-12-27 00:22:20.543953+00', 27, 0, '', 'shop_app', 'unlisted-sql-cluster', '\x6b6579', '\x756e636f6e6669726d6564', '{unit}', '{"\\x6772c3b6c39f65"}');
+INSERT INTO rowlock.outbox VALUES (4, '2026-12-27 00:22:22.081495+00', 23, 0, '', 'shop_app', 'unlisted-sql-cluster', '\x6b6579', '\x70656e64696e67', '{unit}', '{"\\x6772c3b6c39f65"}');
 
 
 --
 -- Data for Name: outbox_batch; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox_batch VALUES ('0967e0b4-1831-4af4-aed3-b0c11434a009:0', 6300411429306122140, 1, 0, 1, '{3}');
+INSERT INTO rowlock.outbox_batch VALUES ('85c0470e-ec41-41a9-b188-e4d76178c4a7:0', 4617415995030896225, 1, 0, 1, '{3}');
 
 
 --
 -- Data for Name: outbox_parked; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox_parked VALUES (2, '2026-12-27 00:09:27.787059+00', 22, 1, 'shop_app', 'unlisted-sql-cluster', '\x6b6579', '\x7061726b6564', '{unit}', '{"\\x6772c3b6c39f65"}', 'UNKNOWN_PARTITION', 'Topic unlisted-sql-cluster has no partition 1', '2026-12-27 00:09:27.851828+00');
+INSERT INTO rowlock.outbox_parked VALUES (2, '2026-12-27 00:22:16.357332+00', 22, 1, 'shop_app', 'unlisted-sql-cluster', '\x6b6579', '\x7061726b6564', '{unit}', '{"\\x6772c3b6c39f65"}', 'UNKNOWN_PARTITION', 'Topic unlisted-sql-cluster has no partition 1', '2026-12-27 00:22:17.083082+00');
 
 
 --
 -- Data for Name: outbox_relay; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.outbox_relay VALUES (true, 'AaLnCjoGRNKXfGHkvTl0BQ', 1, 2242492666786603731, '2026-12-27 00:06:30.643415+00', '2026-12-27 00:09:33.164907+00');
+INSERT INTO rowlock.outbox_relay VALUES (true, 'IZjAKGgdSXSUjY-br0DnLw', 1, 4140887331414208187, '2026-12-27 00:18:58.638595+00', '2026-12-27 00:22:20.610751+00');
 
 
 --
 -- Data for Name: partition_progress; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.partition_progress VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 2, 0, 0, 0, '2026-12-27 00:08:33.951555+00');
-INSERT INTO rowlock.partition_progress VALUES ('03af91b2-b40b-4d30-a77d-b7fcf507995a', 0, 0, 0, 1, '2026-12-27 00:08:43.874967+00');
-INSERT INTO rowlock.partition_progress VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 0, 0, 30, '2026-12-27 00:08:43.875014+00');
-INSERT INTO rowlock.partition_progress VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 1, 0, 0, 30, '2026-12-27 00:08:43.875023+00');
-INSERT INTO rowlock.partition_progress VALUES ('3968d3c5-c74c-4e42-aaac-ae60256b3090', 0, 0, 0, 41, '2026-12-27 00:08:48.856134+00');
-INSERT INTO rowlock.partition_progress VALUES ('1925224a-4c2c-4d44-9b8a-a87f2fce80f3', 0, 0, 4, 10, '2026-12-27 00:08:53.86558+00');
-INSERT INTO rowlock.partition_progress VALUES ('a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 0, 0, 4, '2026-12-27 00:09:03.863289+00');
-INSERT INTO rowlock.partition_progress VALUES ('f831056e-e511-4717-a029-1c6f97a66f5f', 0, 0, 0, 6, '2026-12-27 00:09:03.863332+00');
-INSERT INTO rowlock.partition_progress VALUES ('0967e0b4-1831-4af4-aed3-b0c11434a009', 0, 0, 0, 1, '2026-12-27 00:09:28.851762+00');
-INSERT INTO rowlock.partition_progress VALUES ('150ef077-9644-470f-8297-f822a6f3ce98', 0, 0, 0, 1, '2026-12-27 00:09:28.851799+00');
+INSERT INTO rowlock.partition_progress VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 2, 0, 0, 0, '2026-12-27 00:21:18.882924+00');
+INSERT INTO rowlock.partition_progress VALUES ('0b81adc4-7890-4d36-ab3e-83583d63a0e2', 0, 0, 0, 1, '2026-12-27 00:21:28.875029+00');
+INSERT INTO rowlock.partition_progress VALUES ('4f80c790-7ca1-4cab-bd1b-2e7977fbe79d', 0, 0, 0, 41, '2026-12-27 00:21:28.875082+00');
+INSERT INTO rowlock.partition_progress VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 0, 0, 30, '2026-12-27 00:21:28.875091+00');
+INSERT INTO rowlock.partition_progress VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 1, 0, 0, 30, '2026-12-27 00:21:28.875099+00');
+INSERT INTO rowlock.partition_progress VALUES ('2f4390d7-2568-4c7a-bfd7-330efd52c3a6', 0, 0, 4, 10, '2026-12-27 00:21:33.87234+00');
+INSERT INTO rowlock.partition_progress VALUES ('20a9b162-1aff-40f7-8bc2-e0a259857b95', 0, 0, 0, 6, '2026-12-27 00:21:43.853049+00');
+INSERT INTO rowlock.partition_progress VALUES ('a1586800-0da9-4b7b-913a-63525a9b4428', 0, 0, 0, 4, '2026-12-27 00:21:43.853095+00');
+INSERT INTO rowlock.partition_progress VALUES ('85c0470e-ec41-41a9-b188-e4d76178c4a7', 0, 0, 0, 1, '2026-12-27 00:22:18.859238+00');
+INSERT INTO rowlock.partition_progress VALUES ('b544e7c4-7e9e-4477-9257-af4807c633d2', 0, 0, 0, 1, '2026-12-27 00:22:18.859274+00');
 
 
 --
 -- Data for Name: partition_retention; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.partition_retention VALUES ('03af91b2-b40b-4d30-a77d-b7fcf507995a', 0, 0, 0, 1, 89, 0, 89, 1798330123696, true, -1, -1, '2026-12-27 00:08:50.344461+00');
-INSERT INTO rowlock.partition_retention VALUES ('1925224a-4c2c-4d44-9b8a-a87f2fce80f3', 0, 0, 4, 1, 740, 0, 740, 4102444809000, true, -1, -1, '2026-12-27 00:08:50.344682+00');
-INSERT INTO rowlock.partition_retention VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 0, 0, 3, 3170, 0, 1313, 4102444824000, true, -1, -1, '2026-12-27 00:08:50.344691+00');
-INSERT INTO rowlock.partition_retention VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 1, 0, 0, 3, 3331, 0, 1397, 4102444825000, true, -1, -1, '2026-12-27 00:08:50.344696+00');
-INSERT INTO rowlock.partition_retention VALUES ('3968d3c5-c74c-4e42-aaac-ae60256b3090', 0, 0, 0, 2, 441, 0, 349, 4102444839000, false, -1, -1, '2026-12-27 00:08:50.344699+00');
+INSERT INTO rowlock.partition_retention VALUES ('0b81adc4-7890-4d36-ab3e-83583d63a0e2', 0, 0, 0, 1, 89, 0, 89, 1798330886549, true, -1, -1, '2026-12-27 00:21:40.469728+00');
+INSERT INTO rowlock.partition_retention VALUES ('2f4390d7-2568-4c7a-bfd7-330efd52c3a6', 0, 0, 4, 1, 740, 0, 740, 4102444809000, true, -1, -1, '2026-12-27 00:21:40.470335+00');
+INSERT INTO rowlock.partition_retention VALUES ('4f80c790-7ca1-4cab-bd1b-2e7977fbe79d', 0, 0, 0, 2, 441, 0, 349, 4102444839000, false, -1, -1, '2026-12-27 00:21:40.470344+00');
+INSERT INTO rowlock.partition_retention VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 0, 0, 3, 3170, 0, 1313, 4102444824000, true, -1, -1, '2026-12-27 00:21:40.470349+00');
+INSERT INTO rowlock.partition_retention VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 1, 0, 0, 3, 3331, 0, 1397, 4102444825000, true, -1, -1, '2026-12-27 00:21:40.470353+00');
 
 
 --
 -- Data for Name: pending_offset; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.pending_offset VALUES ('unlisted-pipeline', '3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 9, 5, -1, '', '2026-12-27 00:09:01.241152+00');
+INSERT INTO rowlock.pending_offset VALUES ('unlisted-pipeline', '8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 9, 5, -1, '', '2026-12-27 00:21:42.040439+00');
 
 
 --
@@ -3979,9 +3979,9 @@ INSERT INTO rowlock.producer_id VALUES (1, 1000);
 -- Data for Name: producer_transaction; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.producer_transaction VALUES ('open', 10, 1, 9, 0, 9, -1, 900000, 'Ongoing', 1, false, '{f831056e-e511-4717-a029-1c6f97a66f5f}', '{0}', 1798330141015, 1798330141015);
-INSERT INTO rowlock.producer_transaction VALUES ('committed', 60, 1, 7, 1, 7, 0, 900000, 'CompleteCommit', 1, true, '{}', '{}', 1798330139757, 1798330140191);
-INSERT INTO rowlock.producer_transaction VALUES ('aborted', 15, 1, 8, 1, 8, 0, 900000, 'CompleteAbort', 1, true, '{}', '{}', 1798330140479, 1798330140770);
+INSERT INTO rowlock.producer_transaction VALUES ('open', 10, 1, 9, 0, 9, -1, 900000, 'Ongoing', 1, false, '{20a9b162-1aff-40f7-8bc2-e0a259857b95}', '{0}', 1798330901854, 1798330901854);
+INSERT INTO rowlock.producer_transaction VALUES ('committed', 60, 1, 7, 1, 7, 0, 900000, 'CompleteCommit', 1, true, '{}', '{}', 1798330900433, 1798330901135);
+INSERT INTO rowlock.producer_transaction VALUES ('aborted', 15, 1, 8, 1, 8, 0, 900000, 'CompleteAbort', 1, true, '{}', '{}', 1798330901395, 1798330901591);
 
 
 --
@@ -4000,22 +4000,22 @@ INSERT INTO rowlock.producer_transaction VALUES ('aborted', 15, 1, 8, 1, 8, 0, 9
 -- Data for Name: registry_head; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.registry_head VALUES (true, 13, 30571612756125);
+INSERT INTO rowlock.registry_head VALUES (true, 13, 30571625823246);
 
 
 --
 -- Data for Name: registry_schema; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.registry_schema VALUES (1, '428a882de6ce8a9e36faaf29e022e80fb78f5d7079bc577bf7de719e637e00a0', 'AVRO', '{"type":"record","name":"Order","fields":[{"name":"id","type":"int"}]}', '[]', 1798330159635, 1);
-INSERT INTO rowlock.registry_schema VALUES (2, 'f0b8dfcfe5183084ef0eb9efda10864bbc97d9e1ab8e6e4ec86930deb9412b2b', 'AVRO', '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}', '[]', 1798330159927, 2);
-INSERT INTO rowlock.registry_schema VALUES (3, 'a8ce5a00559ffdf3dcd53a6267a53ecb315221e3a0b989737c403361af0949e5', 'JSON', '{"type":"object","properties":{"price":{"type":"number"}}}', '[]', 1798330160854, 3);
+INSERT INTO rowlock.registry_schema VALUES (1, '428a882de6ce8a9e36faaf29e022e80fb78f5d7079bc577bf7de719e637e00a0', 'AVRO', '{"type":"record","name":"Order","fields":[{"name":"id","type":"int"}]}', '[]', 1798330926998, 1);
+INSERT INTO rowlock.registry_schema VALUES (2, 'f0b8dfcfe5183084ef0eb9efda10864bbc97d9e1ab8e6e4ec86930deb9412b2b', 'AVRO', '{"type":"record","name":"Order","fields":[{"name":"id","type":"long"}]}', '[]', 1798330927305, 2);
+INSERT INTO rowlock.registry_schema VALUES (3, 'a8ce5a00559ffdf3dcd53a6267a53ecb315221e3a0b989737c403361af0949e5', 'JSON', '{"type":"object","properties":{"price":{"type":"number"}}}', '[]', 1798330928632, 3);
 INSERT INTO rowlock.registry_schema VALUES (4, '17a75df7698acd60d882ea5f74ae4c9e8be5889466cbadaa962c9b0a0a3e25a4', 'PROTOBUF', 'syntax = "proto3";
 
 message Money {
   int64 cents = 1;
 }
-', '[]', 1798330162063, 4);
+', '[]', 1798330930886, 4);
 INSERT INTO rowlock.registry_schema VALUES (5, '62fd0f8187b8f70fd58d10bd77cd035dc4f9b9acbfbb4152b00449f4fbdba2f2', 'PROTOBUF', 'syntax = "proto3";
 
 import "money.proto";
@@ -4023,31 +4023,31 @@ import "money.proto";
 message Invoice {
   Money total = 1;
 }
-', '[{"name":"money.proto","subject":"money","version":1}]', 1798330162585, 5);
-INSERT INTO rowlock.registry_schema VALUES (6, '5a3231f2ecd446ee06f2cbccda521a1235e7e4beef4b6e118996d4fe06bb439a', 'AVRO', '"string"', '[]', 1798330163013, 6);
-INSERT INTO rowlock.registry_schema VALUES (7, 'dc95cd7195194f0938596b08143c5733d0668d292ee92f219b0201e09873470d', NULL, NULL, NULL, 1798330163732, 10);
+', '[{"name":"money.proto","subject":"money","version":1}]', 1798330931931, 5);
+INSERT INTO rowlock.registry_schema VALUES (6, '5a3231f2ecd446ee06f2cbccda521a1235e7e4beef4b6e118996d4fe06bb439a', 'AVRO', '"string"', '[]', 1798330932170, 6);
+INSERT INTO rowlock.registry_schema VALUES (7, 'dc95cd7195194f0938596b08143c5733d0668d292ee92f219b0201e09873470d', NULL, NULL, NULL, 1798330933110, 10);
 
 
 --
 -- Data for Name: registry_settings; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.registry_settings VALUES ('', 'BACKWARD_TRANSITIVE', NULL, NULL, 1798330163884, 11);
-INSERT INTO rowlock.registry_settings VALUES ('prices-value', 'FULL', NULL, NULL, 1798330164018, 12);
-INSERT INTO rowlock.registry_settings VALUES ('money', NULL, NULL, 'READONLY', 1798330164172, 13);
+INSERT INTO rowlock.registry_settings VALUES ('', 'BACKWARD_TRANSITIVE', NULL, NULL, 1798330933305, 11);
+INSERT INTO rowlock.registry_settings VALUES ('prices-value', 'FULL', NULL, NULL, 1798330933569, 12);
+INSERT INTO rowlock.registry_settings VALUES ('money', NULL, NULL, 'READONLY', 1798330933793, 13);
 
 
 --
 -- Data for Name: registry_version; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.registry_version VALUES ('orders-value', 1, 1, 'LIVE', 1798330159635, 1);
-INSERT INTO rowlock.registry_version VALUES ('orders-value', 2, 2, 'LIVE', 1798330159927, 2);
-INSERT INTO rowlock.registry_version VALUES ('prices-value', 1, 3, 'LIVE', 1798330160854, 3);
-INSERT INTO rowlock.registry_version VALUES ('money', 1, 4, 'LIVE', 1798330162063, 4);
-INSERT INTO rowlock.registry_version VALUES ('invoices-value', 1, 5, 'LIVE', 1798330162585, 5);
-INSERT INTO rowlock.registry_version VALUES ('soft-deleted', 1, 6, 'DELETED', 1798330163446, 8);
-INSERT INTO rowlock.registry_version VALUES ('deleted', 1, 7, 'PURGED', 1798330163732, 10);
+INSERT INTO rowlock.registry_version VALUES ('orders-value', 1, 1, 'LIVE', 1798330926998, 1);
+INSERT INTO rowlock.registry_version VALUES ('orders-value', 2, 2, 'LIVE', 1798330927305, 2);
+INSERT INTO rowlock.registry_version VALUES ('prices-value', 1, 3, 'LIVE', 1798330928632, 3);
+INSERT INTO rowlock.registry_version VALUES ('money', 1, 4, 'LIVE', 1798330930886, 4);
+INSERT INTO rowlock.registry_version VALUES ('invoices-value', 1, 5, 'LIVE', 1798330931931, 5);
+INSERT INTO rowlock.registry_version VALUES ('soft-deleted', 1, 6, 'DELETED', 1798330932685, 8);
+INSERT INTO rowlock.registry_version VALUES ('deleted', 1, 7, 'PURGED', 1798330933110, 10);
 
 
 --
@@ -4078,8 +4078,8 @@ INSERT INTO rowlock.registry_version VALUES ('deleted', 1, 7, 'PURGED', 17983301
 -- Data for Name: share_partition; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.share_partition VALUES ('empty-share', 'a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 0, 1822715621468976, 2, 1, 0, '{{1,1,0,1},{2,2,4,0},{3,3,2,0}}', 2, '2026-12-27 00:09:09.090213+00');
-INSERT INTO rowlock.share_partition VALUES ('active-share', 'a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 0, 8443873839645750, 1, 4, 0, '{}', 0, '2026-12-27 00:09:12.382049+00');
+INSERT INTO rowlock.share_partition VALUES ('empty-share', 'a1586800-0da9-4b7b-913a-63525a9b4428', 0, 0, 5963579533754976, 2, 1, 0, '{{1,1,0,1},{2,2,4,0},{3,3,2,0}}', 2, '2026-12-27 00:21:50.95006+00');
+INSERT INTO rowlock.share_partition VALUES ('active-share', 'a1586800-0da9-4b7b-913a-63525a9b4428', 0, 0, 3818466259777388, 1, 4, 0, '{}', 0, '2026-12-27 00:21:55.814916+00');
 
 
 --
@@ -4092,39 +4092,39 @@ INSERT INTO rowlock.share_partition VALUES ('active-share', 'a7ff2180-c2fa-4b24-
 -- Data for Name: topic; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.topic VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 'orders', false, '2026-12-27 00:08:30.696385+00');
-INSERT INTO rowlock.topic VALUES ('1925224a-4c2c-4d44-9b8a-a87f2fce80f3', 'trimmed', false, '2026-12-27 00:08:30.696672+00');
-INSERT INTO rowlock.topic VALUES ('03af91b2-b40b-4d30-a77d-b7fcf507995a', 'stamped', false, '2026-12-27 00:08:30.696682+00');
-INSERT INTO rowlock.topic VALUES ('3968d3c5-c74c-4e42-aaac-ae60256b3090', 'prices', false, '2026-12-27 00:08:30.696687+00');
-INSERT INTO rowlock.topic VALUES ('f831056e-e511-4717-a029-1c6f97a66f5f', 'unlisted-transactions', false, '2026-12-27 00:08:59.018409+00');
-INSERT INTO rowlock.topic VALUES ('a7ff2180-c2fa-4b24-bd44-f5a31b146333', 'jobs', false, '2026-12-27 00:09:01.434266+00');
-INSERT INTO rowlock.topic VALUES ('150ef077-9644-470f-8297-f822a6f3ce98', 'unlisted-sql-shop', false, '2026-12-27 00:09:24.26146+00');
-INSERT INTO rowlock.topic VALUES ('0967e0b4-1831-4af4-aed3-b0c11434a009', 'unlisted-sql-cluster', false, '2026-12-27 00:09:26.77844+00');
-INSERT INTO rowlock.topic VALUES ('6a834934-1215-4104-b652-13c09f8cc628', 'unlisted-journaled', false, '2026-12-27 00:09:33.238377+00');
+INSERT INTO rowlock.topic VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 'orders', false, '2026-12-27 00:21:17.639997+00');
+INSERT INTO rowlock.topic VALUES ('2f4390d7-2568-4c7a-bfd7-330efd52c3a6', 'trimmed', false, '2026-12-27 00:21:17.64028+00');
+INSERT INTO rowlock.topic VALUES ('0b81adc4-7890-4d36-ab3e-83583d63a0e2', 'stamped', false, '2026-12-27 00:21:17.64029+00');
+INSERT INTO rowlock.topic VALUES ('4f80c790-7ca1-4cab-bd1b-2e7977fbe79d', 'prices', false, '2026-12-27 00:21:17.640294+00');
+INSERT INTO rowlock.topic VALUES ('20a9b162-1aff-40f7-8bc2-e0a259857b95', 'unlisted-transactions', false, '2026-12-27 00:21:39.744098+00');
+INSERT INTO rowlock.topic VALUES ('a1586800-0da9-4b7b-913a-63525a9b4428', 'jobs', false, '2026-12-27 00:21:42.200468+00');
+INSERT INTO rowlock.topic VALUES ('b544e7c4-7e9e-4477-9257-af4807c633d2', 'unlisted-sql-shop', false, '2026-12-27 00:22:13.977754+00');
+INSERT INTO rowlock.topic VALUES ('85c0470e-ec41-41a9-b188-e4d76178c4a7', 'unlisted-sql-cluster', false, '2026-12-27 00:22:15.618957+00');
+INSERT INTO rowlock.topic VALUES ('27f61a74-602a-4703-a371-202460468f1d', 'unlisted-journaled', false, '2026-12-27 00:22:20.692852+00');
 
 
 --
 -- Data for Name: topic_partition; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.topic_partition VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 1, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('3125b03a-7c1b-47f6-b64c-3945148103b8', 2, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('1925224a-4c2c-4d44-9b8a-a87f2fce80f3', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('03af91b2-b40b-4d30-a77d-b7fcf507995a', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('3968d3c5-c74c-4e42-aaac-ae60256b3090', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('f831056e-e511-4717-a029-1c6f97a66f5f', 0, 1, 0, 0, '{1}', '{1}', 11, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('a7ff2180-c2fa-4b24-bd44-f5a31b146333', 0, 1, 0, 0, '{1}', '{1}', 12, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('150ef077-9644-470f-8297-f822a6f3ce98', 0, 1, 0, 0, '{1}', '{1}', 16, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('0967e0b4-1831-4af4-aed3-b0c11434a009', 0, 1, 0, 0, '{1}', '{1}', 18, NULL, '{}', NULL, NULL, 1, NULL);
-INSERT INTO rowlock.topic_partition VALUES ('6a834934-1215-4104-b652-13c09f8cc628', 0, 1, 0, 0, '{1}', '{1}', 20, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 1, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('8eddb03e-9c7e-4819-8816-dddf7870a5e5', 2, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('2f4390d7-2568-4c7a-bfd7-330efd52c3a6', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('0b81adc4-7890-4d36-ab3e-83583d63a0e2', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('4f80c790-7ca1-4cab-bd1b-2e7977fbe79d', 0, 1, 0, 0, '{1}', '{1}', 5, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('20a9b162-1aff-40f7-8bc2-e0a259857b95', 0, 1, 0, 0, '{1}', '{1}', 11, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('a1586800-0da9-4b7b-913a-63525a9b4428', 0, 1, 0, 0, '{1}', '{1}', 12, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('b544e7c4-7e9e-4477-9257-af4807c633d2', 0, 1, 0, 0, '{1}', '{1}', 16, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('85c0470e-ec41-41a9-b188-e4d76178c4a7', 0, 1, 0, 0, '{1}', '{1}', 18, NULL, '{}', NULL, NULL, 1, NULL);
+INSERT INTO rowlock.topic_partition VALUES ('27f61a74-602a-4703-a371-202460468f1d', 0, 1, 0, 0, '{1}', '{1}', 20, NULL, '{}', NULL, NULL, 1, NULL);
 
 
 --
 -- Data for Name: transaction_writer; Type: TABLE DATA; Schema: rowlock; Owner: -
 --
 
-INSERT INTO rowlock.transaction_writer VALUES ('923c516b-fa24-4987-8b76-3f0444c1b4f6', 10);
+INSERT INTO rowlock.transaction_writer VALUES ('0f0f55c2-a320-49ec-86bd-6440ec2998a2', 10);
 
 
 --

@@ -2,17 +2,16 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
-import io.rowlock.connector.config.GroupAttributes;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.testkit.project.Release;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every released connector attribute keeps its direction and its default. */
 class ReleasedAttributesTest {

@@ -2,8 +2,6 @@ package io.rowlock.deployment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
@@ -18,6 +16,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the chart and the overlays on a real kubelet, with CoreDNS caching, while stock clients produce and consume. No record may be

@@ -27,14 +27,16 @@ class ReleasedValuesTest {
     void valuesKeepTheirNamesTypesAndChoices(Release release) throws IOException {
         List<String> released = values(release.file("chart-values.schema.json"));
         assertThat(released).contains("$.postgresql.mode enum bundled");
-        assertThat(values(ProjectLayout.root().resolve("kubernetes/chart/values.schema.json"))).containsAll(released);
+        assertThat(values(ProjectLayout.root().resolve("kubernetes/chart/values.schema.json")))
+                .containsAll(released);
     }
 
     @ParameterizedTest
     @MethodSource("releases")
     void manifestsKeepTheirPaths(Release release) {
         assertThat(release.lines("paths.txt"))
-                .allSatisfy(path -> assertThat(ProjectLayout.root().resolve(path)).isRegularFile());
+                .allSatisfy(
+                        path -> assertThat(ProjectLayout.root().resolve(path)).isRegularFile());
     }
 
     private static List<String> values(Path schema) throws IOException {
@@ -49,11 +51,17 @@ class ReleasedValuesTest {
             JsonElement value = keyword.getValue();
             switch (keyword.getKey()) {
                 case "type", "enum" -> {
-                    List<JsonElement> choices = value.isJsonArray() ? value.getAsJsonArray().asList() : List.of(value);
+                    List<JsonElement> choices =
+                            value.isJsonArray() ? value.getAsJsonArray().asList() : List.of(value);
                     choices.forEach(choice -> lines.add(name + " " + keyword.getKey() + " " + choice.getAsString()));
                 }
-                case "properties" -> value.getAsJsonObject().entrySet()
-                        .forEach(field -> add(name + "." + field.getKey(), field.getValue().getAsJsonObject(), lines));
+                case "properties" ->
+                    value.getAsJsonObject()
+                            .entrySet()
+                            .forEach(field -> add(
+                                    name + "." + field.getKey(),
+                                    field.getValue().getAsJsonObject(),
+                                    lines));
                 case "items", "additionalProperties" -> {
                     if (value.isJsonObject()) {
                         add(name + ".*", value.getAsJsonObject(), lines);

@@ -2,8 +2,6 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
@@ -37,6 +35,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests the Prometheus metrics of three nodes after some traffic, and the alerts, dashboards and docs that use them.

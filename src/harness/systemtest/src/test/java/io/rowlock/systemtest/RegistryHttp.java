@@ -50,8 +50,7 @@ public record RegistryHttp(RowlockProcess node, @Nullable String login) {
                     "Authorization",
                     "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
         }
-        return Wait.result(
-                HttpClient.newHttpClient().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()));
+        return Wait.result(HttpClient.newHttpClient().sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()));
     }
 
     String get(String path) {

@@ -2,15 +2,12 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.testkit.project.Release;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.release.ReleasedNode;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
@@ -24,9 +21,11 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.InitProducerIdRequest;
 import org.apache.kafka.common.requests.InitProducerIdResponse;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests a rolling upgrade from each release. Three nodes are upgraded one at a time while producers and a group use them.

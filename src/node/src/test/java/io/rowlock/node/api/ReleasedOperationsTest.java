@@ -29,7 +29,10 @@ class ReleasedOperationsTest {
         Outline today = new Outline(OpenApi.DOCUMENT);
 
         assertThat(released.names).contains("get /topics/{topic} response 200 application/json.name");
-        assertThat(released.names).as("removed or changed").filteredOn(name -> !today.names.contains(name)).isEmpty();
+        assertThat(released.names)
+                .as("removed or changed")
+                .filteredOn(name -> !today.names.contains(name))
+                .isEmpty();
         assertThat(today.requiredInputs)
                 .as("newly required")
                 .filteredOn(input -> released.names.contains(input.parent()))
@@ -75,7 +78,8 @@ class ReleasedOperationsTest {
         private void addParameters(String operation, JsonNode owner) {
             for (JsonNode reference : owner.path("parameters")) {
                 JsonNode parameter = resolve(reference);
-                String name = parameter.get("in").asText() + " " + parameter.get("name").asText();
+                String name = parameter.get("in").asText() + " "
+                        + parameter.get("name").asText();
                 addSchema(operation + " " + name, parameter.path("schema"), true);
                 if (parameter.path("required").asBoolean()) {
                     requiredInputs.add(new Input(operation, name));
@@ -87,7 +91,9 @@ class ReleasedOperationsTest {
             if (!message.isMissingNode()) {
                 names.add(name);
             }
-            resolve(message.path("headers")).fieldNames().forEachRemaining(header -> names.add(name + " header " + header));
+            resolve(message.path("headers"))
+                    .fieldNames()
+                    .forEachRemaining(header -> names.add(name + " header " + header));
             for (var content : message.path("content").properties()) {
                 addSchema(name + " " + content.getKey(), content.getValue().path("schema"), input);
             }

@@ -1,7 +1,5 @@
 package io.rowlock.systemtest.release;
 
-import java.util.Optional;
-import org.apache.kafka.common.GroupType;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
@@ -19,6 +18,7 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -53,7 +53,8 @@ final class BrokerContents {
         lines.addAll(settings(admin, new ConfigResource(ConfigResource.Type.BROKER, "1")));
         for (String topic : new TreeSet<>(admin.listTopics().names().get())) {
             if (!topic.startsWith(UNLISTED)) {
-                addTopic(only(admin.describeTopics(List.of(topic)).allTopicNames().get()));
+                addTopic(only(
+                        admin.describeTopics(List.of(topic)).allTopicNames().get()));
             }
         }
         for (GroupListing group : groups(admin)) {
@@ -92,8 +93,6 @@ final class BrokerContents {
         long end = only(consumer.endOffsets(List.of(partition)));
         lines.add("  partition " + partition.partition() + " from " + consumer.position(partition) + " to " + end);
         admin.describeProducers(List.of(partition)).partitionResult(partition).get().activeProducers().stream()
-                // A producer with an earlier timestamp expires a day after the recording.
-                .filter(producer -> producer.lastTimestamp() >= SampleData.START_TIME)
                 .map(producer -> "    producer %d epoch %d sequence %d"
                         .formatted(producer.producerId(), producer.producerEpoch(), producer.lastSequence()))
                 .sorted()

@@ -28,7 +28,8 @@ final class CommandOutputs {
             CommandResult result = CommandResult.of(node.commandLine(arguments), "a-line-of-input\n");
             lines.add(label + "exit code " + result.exitCode());
             if (command.contains("--json")) {
-                result.out().lines()
+                result.out()
+                        .lines()
                         .flatMap(json -> JsonFields.of(json).stream())
                         .distinct()
                         .forEach(field -> lines.add(label + field));

@@ -1,10 +1,10 @@
 package io.rowlock.systemtest.release;
 
-import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,15 +54,18 @@ public final class Recorder {
     }
 
     private void recordEmbeddedBroker() throws Exception {
-        try (EmbeddedBroker broker = EmbeddedBroker.builder().dataDirectory(work.resolve("embedded")).start()) {
+        try (EmbeddedBroker broker =
+                EmbeddedBroker.builder().dataDirectory(work.resolve("embedded")).start()) {
             String bootstrap = broker.bootstrapServers();
             SampleData.write(bootstrap);
             SampleState.write(bootstrap, work.resolve("embedded-streams"));
             Files.write(out.resolve("embedded-contents.txt"), BrokerContents.read(bootstrap));
         }
-        // The embedded broker does not store which protocol a consumer group or a streams group used, so a restart changes the list.
+        // The embedded broker does not store which protocol a consumer group or a streams group used, so a restart
+        // changes the list.
         ServerProcess.copyTree(work.resolve("embedded"), work.resolve("reopened"));
-        try (EmbeddedBroker broker = EmbeddedBroker.builder().dataDirectory(work.resolve("reopened")).start()) {
+        try (EmbeddedBroker broker =
+                EmbeddedBroker.builder().dataDirectory(work.resolve("reopened")).start()) {
             Files.write(out.resolve("embedded-state.txt"), StateContents.read(broker.bootstrapServers()));
         }
     }
@@ -72,10 +75,12 @@ public final class Recorder {
         SampleOutbox.createRolesAndDatabase(cluster);
         OutboxDatabase application = SampleOutbox.applicationDatabase(cluster);
         List<SampleOutbox> outboxes = List.of(
-                new SampleOutbox(application, "shop"), new SampleOutbox(SampleOutbox.clusterDatabase(cluster), "cluster"));
+                new SampleOutbox(application, "shop"),
+                new SampleOutbox(SampleOutbox.clusterDatabase(cluster), "cluster"));
         try (RowlockProcess node = node("node", cluster);
                 Admin admin = SampleData.admin(node.bootstrap())) {
-            OutboxDatabase.run(application.owner(), node.run("sql-script").expectSuccess().out());
+            OutboxDatabase.run(
+                    application.owner(), node.run("sql-script").expectSuccess().out());
             SampleState.nodeSettings(application).forEach(node::set);
             node.start();
             String bootstrap = node.bootstrap();
@@ -101,15 +106,20 @@ public final class Recorder {
 
     private RowlockProcess node(String name, PostgresAccess database) {
         RowlockProcess node = RowlockProcess.in(
-                work.resolve(name + "-process"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), database.nodeSettings());
-        Map.of("rowlock.data-dir", work.resolve(name).toString(), "quarkus.http.host", "127.0.0.1").forEach(node::set);
+                work.resolve(name + "-process"),
+                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
+                database.nodeSettings());
+        Map.of("rowlock.data-dir", work.resolve(name).toString(), "quarkus.http.host", "127.0.0.1")
+                .forEach(node::set);
         node.useJar(jar);
         return node;
     }
 
     private static PostgresAccess database(String name) {
         return new PostgresAccess(
-                "jdbc:postgresql://127.0.0.1:" + variable("PGPORT") + "/" + name, variable("PGUSER"), variable("PGPASSWORD"));
+                "jdbc:postgresql://127.0.0.1:" + variable("PGPORT") + "/" + name,
+                variable("PGUSER"),
+                variable("PGPASSWORD"));
     }
 
     private static String variable(String name) {

@@ -1,9 +1,9 @@
 package io.rowlock.systemtest.release;
 
-import java.net.http.HttpResponse;
-import io.vertx.core.json.JsonObject;
 import io.rowlock.systemtest.RegistryHttp;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 

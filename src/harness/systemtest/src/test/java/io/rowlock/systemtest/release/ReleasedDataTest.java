@@ -2,32 +2,22 @@ package io.rowlock.systemtest.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.EmbeddedBrokerBuilder;
-import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
-import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.Statement;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests that today's build opens the files and the database that each release wrote, finds the topics and offsets in them, and can
@@ -72,9 +62,12 @@ class ReleasedDataTest {
 
     /** The first release stored no settings in its directory. */
     private static void assertTopicsRetainAllRecords(List<String> contents) {
-        long topics = contents.stream().filter(line -> line.startsWith("topic ")).count();
+        long topics =
+                contents.stream().filter(line -> line.startsWith("topic ")).count();
         for (String setting : List.of("cleanup.policy=delete", "retention.ms=-1", "retention.bytes=-1")) {
-            assertThat(contents).filteredOn(line -> line.startsWith("  setting " + setting)).hasSize((int) topics);
+            assertThat(contents)
+                    .filteredOn(line -> line.startsWith("  setting " + setting))
+                    .hasSize((int) topics);
         }
     }
 
@@ -105,8 +98,8 @@ class ReleasedDataTest {
     @LongTier
     @Timeout(3600)
     void aNodeOpensTheDirectoryOfAKilledReleaseWithItsEmbeddedPostgres(Release release) throws Exception {
-        try (RowlockProcess node =
-                RowlockProcess.in(TestServers.freshHome("killed-release"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), Map.of())) {
+        try (RowlockProcess node = RowlockProcess.in(
+                TestServers.freshHome("killed-release"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), Map.of())) {
             node.useJar(ReleasedNode.jar(release));
             node.start();
             List<String> contents = SampleData.write(node.bootstrap());

@@ -27,8 +27,8 @@ public final class ReleasedNode {
                         == 0;
         RequiredTool.isThere(inHistory, "the commit " + release.commit(), "use a git clone with the full history");
         Path checkout = BuildCache.get("release-" + release, release.commit(), directory -> {
-            List<String> command =
-                    List.of("bash", "-o", "pipefail", "-c", BUILD, "build", root, release.commit(), directory.toString());
+            List<String> command = List.of(
+                    "bash", "-o", "pipefail", "-c", BUILD, "build", root, release.commit(), directory.toString());
             CommandResult.of(command, "", BUILD_TIMEOUT).expectSuccess();
         });
         return checkout.resolve("src/node/target/quarkus-app/quarkus-run.jar");

@@ -74,7 +74,9 @@ class ReleasedStateTest {
             SampleTransactions.assertOpenTransactionAborts(bootstrap);
             new SampleGroups(bootstrap, streams).assertEmptyGroupsResume();
         }
-        try (EmbeddedBroker secured = embedded(data).superUser(SampleState.ADMIN, SampleState.ADMIN_PASSWORD).start()) {
+        try (EmbeddedBroker secured = embedded(data)
+                .superUser(SampleState.ADMIN, SampleState.ADMIN_PASSWORD)
+                .start()) {
             SampleRights.assertEnforced(secured.bootstrapServers());
         }
     }

@@ -1,13 +1,9 @@
 package io.rowlock.systemtest.release;
 
-import java.util.ArrayList;
 import io.rowlock.testkit.wait.Wait;
-import io.rowlock.embedded.EmbeddedBroker;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +38,8 @@ final class SampleData {
     private static final TopicPartition TRIMMED = new TopicPartition("trimmed", 0);
     private static final String STAMPED = "stamped";
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
-    /** The year 2100, so that no producer expires. */
-    static final long START_TIME = 4_102_444_800_000L;
+    /** The year 2100, so that no record counts as old. */
+    private static final long START_TIME = 4_102_444_800_000L;
 
     private final String bootstrap;
     private final Admin admin;
@@ -70,10 +66,13 @@ final class SampleData {
     }
 
     private void setBroker(String broker, String name, String value) throws ExecutionException, InterruptedException {
+        set(admin, new ConfigResource(ConfigResource.Type.BROKER, broker), name, value);
+    }
+
+    static void set(Admin admin, ConfigResource resource, String name, String value)
+            throws ExecutionException, InterruptedException {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, broker), List.of(set)))
-                .all()
-                .get();
+        admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get();
     }
 
     private void createTopics() throws ExecutionException, InterruptedException {

@@ -12,8 +12,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -82,9 +80,13 @@ final class SampleGroups {
         Wait.await("each member has its assignment").pollInSameThread().until(() -> {
             consumers.forEach(consumer -> consumer.poll(POLL));
             share.poll(POLL);
-            return consumers.stream().noneMatch(consumer -> consumer.assignment().isEmpty())
+            return consumers.stream()
+                            .noneMatch(consumer -> consumer.assignment().isEmpty())
                     && streamed.equals(VALUES)
-                    && !admin.listConsumerGroupOffsets(ACTIVE + "streams").partitionsToOffsetAndMetadata().get().isEmpty()
+                    && !admin.listConsumerGroupOffsets(ACTIVE + "streams")
+                            .partitionsToOffsetAndMetadata()
+                            .get()
+                            .isEmpty()
                     && !StateContents.shareOffsets(admin, ACTIVE + "share").isEmpty()
                     && admin.listGroups().all().get().stream()
                             .filter(group -> group.groupId().startsWith(ACTIVE))
@@ -104,19 +106,18 @@ final class SampleGroups {
 
     private static void set(Admin admin, String group, String name, String value)
             throws ExecutionException, InterruptedException {
-        AlterConfigOp set = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
-        admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, group), List.of(set)))
-                .all()
-                .get();
+        SampleData.set(admin, new ConfigResource(ConfigResource.Type.GROUP, group), name, value);
     }
 
     private List<String> consumeUntil(String protocol, String last) {
         List<String> values = new ArrayList<>();
         try (Consumer<String, String> consumer = consumer(EMPTY, protocol)) {
-            Wait.await("the " + protocol + " group receives " + last).pollInSameThread().until(() -> {
-                consumer.poll(POLL).forEach(record -> values.add(record.value()));
-                return values.contains(last);
-            });
+            Wait.await("the " + protocol + " group receives " + last)
+                    .pollInSameThread()
+                    .until(() -> {
+                        consumer.poll(POLL).forEach(record -> values.add(record.value()));
+                        return values.contains(last);
+                    });
             consumer.commitSync();
         }
         return values;
@@ -156,11 +157,16 @@ final class SampleGroups {
 
     private Consumer<String, String> consumer(String prefix, String protocol) {
         Map<String, Object> config = new HashMap<>(Map.of(
-                "bootstrap.servers", bootstrap,
-                "group.id", prefix + protocol,
-                "group.protocol", protocol,
-                "enable.auto.commit", "false",
-                "auto.offset.reset", "earliest"));
+                "bootstrap.servers",
+                bootstrap,
+                "group.id",
+                prefix + protocol,
+                "group.protocol",
+                protocol,
+                "enable.auto.commit",
+                "false",
+                "auto.offset.reset",
+                "earliest"));
         if (protocol.equals("classic")) {
             config.put("session.timeout.ms", SESSION_MS);
         }
@@ -172,7 +178,13 @@ final class SampleGroups {
 
     private ShareConsumer<String, String> shareConsumer(String prefix) {
         ShareConsumer<String, String> consumer = new KafkaShareConsumer<>(
-                Map.of("bootstrap.servers", bootstrap, "group.id", prefix + "share", "share.acknowledgement.mode", "explicit"),
+                Map.of(
+                        "bootstrap.servers",
+                        bootstrap,
+                        "group.id",
+                        prefix + "share",
+                        "share.acknowledgement.mode",
+                        "explicit"),
                 new StringDeserializer(),
                 new StringDeserializer());
         consumer.subscribe(List.of(JOBS.topic()));
@@ -184,11 +196,16 @@ final class SampleGroups {
         builder.stream(JOBS.topic(), Consumed.with(Serdes.String(), Serdes.String()))
                 .foreach((key, value) -> values.add(value));
         StreamsConfig config = new StreamsConfig(Map.of(
-                "application.id", prefix + "streams",
-                "bootstrap.servers", bootstrap,
-                "group.protocol", "streams",
-                "commit.interval.ms", "100",
-                "state.dir", streamsDirectory.toString()));
+                "application.id",
+                prefix + "streams",
+                "bootstrap.servers",
+                bootstrap,
+                "group.protocol",
+                "streams",
+                "commit.interval.ms",
+                "100",
+                "state.dir",
+                streamsDirectory.toString()));
         KafkaStreams streams = new KafkaStreams(builder.build(), config);
         streams.start();
         return streams;

@@ -39,7 +39,9 @@ final class SampleJournal {
 
     /** Before the start, the segment lacks the journaled records. */
     static void assertSegmentIsIncomplete(RowlockProcess node) throws IOException {
-        assertThat(Files.readString(segment(node), ISO_8859_1)).contains(VALUES.get(0)).doesNotContain("journaled");
+        assertThat(Files.readString(segment(node), ISO_8859_1))
+                .contains(VALUES.get(0))
+                .doesNotContain("journaled");
     }
 
     static void assertReplayed(String bootstrap) {

@@ -44,14 +44,19 @@ final class SampleOutbox {
 
     static OutboxDatabase applicationDatabase(PostgresAccess cluster) {
         String url = cluster.url().replaceFirst("[^/]*$", OWNER);
-        return new OutboxDatabase(new PostgresAccess(url, OWNER, OWNER + "-secret"), new PostgresAccess(url, ROLE, "app"));
+        return new OutboxDatabase(
+                new PostgresAccess(url, OWNER, OWNER + "-secret"), new PostgresAccess(url, ROLE, "app"));
     }
 
     /** Stores the position, and writes a row that is relayed and one that is parked. */
     void write(String bootstrap, Admin admin) throws ExecutionException, InterruptedException, SQLException {
         SampleData.createTopic(admin, name);
-        Rights.grant(admin, List.of(Rights.allow(ROLE, AclOperation.WRITE, ResourceType.TOPIC, name),
- Rights.allow(ROLE, AclOperation.READ, ResourceType.TOPIC, "orders"), Rights.allow(ROLE, AclOperation.READ, ResourceType.GROUP, name)));
+        Rights.grant(
+                admin,
+                List.of(
+                        Rights.allow(ROLE, AclOperation.WRITE, ResourceType.TOPIC, name),
+                        Rights.allow(ROLE, AclOperation.READ, ResourceType.TOPIC, "orders"),
+                        Rights.allow(ROLE, AclOperation.READ, ResourceType.GROUP, name)));
         OutboxDatabase.run(database.owner(), "SELECT rowlock.grant_access('" + ROLE + "')");
         assertThat(consume(POSITION - 1)).isTrue();
         produce("relayed", 0);
@@ -74,7 +79,8 @@ final class SampleOutbox {
     void writePendingRow() throws SQLException {
         OutboxDatabase.run(database.owner(), "DROP FUNCTION public.keep_row CASCADE");
         produce("pending", 0);
-        assertThat(database.query("SELECT records FROM rowlock.v_outbox_backlog")).containsExactly("2");
+        assertThat(database.query("SELECT records FROM rowlock.v_outbox_backlog"))
+                .containsExactly("2");
     }
 
     /** Each row reaches the topic once, the parked one after a retry, and so does a new row. */
@@ -86,12 +92,15 @@ final class SampleOutbox {
         assertThat(database.query("SELECT reason FROM rowlock.v_outbox_parked")).containsExactly("UNKNOWN_PARTITION");
 
         try (Admin admin = SampleData.admin(bootstrap)) {
-            admin.createPartitions(Map.of(name, NewPartitions.increaseTo(2))).all().get();
+            admin.createPartitions(Map.of(name, NewPartitions.increaseTo(2)))
+                    .all()
+                    .get();
         }
         assertThat(database.query("SELECT rowlock.retry_parked(id) FROM rowlock.v_outbox_parked"))
                 .containsExactly("t");
         database.awaitEmpty();
-        assertThat(SampleData.committedValues(bootstrap, new TopicPartition(name, 1))).containsExactly("parked");
+        assertThat(SampleData.committedValues(bootstrap, new TopicPartition(name, 1)))
+                .containsExactly("parked");
     }
 
     /** The position rejects the last processed record, and admits the next one. */

@@ -2,11 +2,11 @@ package io.rowlock.systemtest.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpResponse;
 import io.rowlock.systemtest.RegistryHttp;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +15,8 @@ final class SampleSchemas {
     private static final String AVRO = "{'type':'record','name':'Order','fields':[{'name':'id','type':'%s'}]}";
     private static final String JSON = "{'type':'object','properties':{'price':{'type':'number'}}}";
     private static final String MONEY = "syntax = 'proto3'; message Money { int64 cents = 1; }";
-    private static final String INVOICE = "syntax = 'proto3'; import 'money.proto'; message Invoice { Money total = 1; }";
+    private static final String INVOICE =
+            "syntax = 'proto3'; import 'money.proto'; message Invoice { Money total = 1; }";
     private static final int LAST_ID = 7;
 
     private final RegistryHttp registry;
@@ -87,7 +88,9 @@ final class SampleSchemas {
 
     private String send(String method, String path, String body) {
         HttpResponse<String> response = registry.exchange(method, path, body);
-        assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isEqualTo(200);
+        assertThat(response.statusCode())
+                .as("%s %s: %s", method, path, response.body())
+                .isEqualTo(200);
         return response.body();
     }
 }

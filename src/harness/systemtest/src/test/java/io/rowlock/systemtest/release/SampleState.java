@@ -19,15 +19,24 @@ final class SampleState {
     /** The listener {@code secured} turns the ACLs on. Clients of the open listener are super users. */
     static Map<String, String> nodeSettings(OutboxDatabase application) {
         Map<String, String> settings = new HashMap<>(Map.of(
-                SECURED_PORT, Integer.toString(FreePorts.take()),
-                "rowlock.listeners.secured.protocol", "SASL_PLAINTEXT",
-                "rowlock.security.admin.username", ADMIN,
-                "rowlock.security.admin.password", ADMIN_PASSWORD,
-                "rowlock.broker.super.users", "User:ANONYMOUS",
-                "rowlock.outbox.sources.shop.url", application.owner().url(),
-                "rowlock.outbox.sources.shop.username", application.owner().user(),
-                "rowlock.outbox.sources.shop.password", application.owner().password(),
-                "quarkus.http.host", "127.0.0.1"));
+                SECURED_PORT,
+                Integer.toString(FreePorts.take()),
+                "rowlock.listeners.secured.protocol",
+                "SASL_PLAINTEXT",
+                "rowlock.security.admin.username",
+                ADMIN,
+                "rowlock.security.admin.password",
+                ADMIN_PASSWORD,
+                "rowlock.broker.super.users",
+                "User:ANONYMOUS",
+                "rowlock.outbox.sources.shop.url",
+                application.owner().url(),
+                "rowlock.outbox.sources.shop.username",
+                application.owner().user(),
+                "rowlock.outbox.sources.shop.password",
+                application.owner().password(),
+                "quarkus.http.host",
+                "127.0.0.1"));
         SampleGroups.BROKER_SETTINGS.forEach((name, value) -> settings.put("rowlock.broker." + name, value));
         return settings;
     }

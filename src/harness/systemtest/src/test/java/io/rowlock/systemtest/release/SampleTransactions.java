@@ -85,7 +85,8 @@ final class SampleTransactions {
                     .setProducerEpoch((short) open.producerEpoch())
                     .setCommitted(true);
             EndTxnRequest request = new EndTxnRequest.Builder(commit, true).build((short) 5);
-            assertThat(requests.ask(ApiKeys.END_TXN, request, EndTxnResponse.class).error())
+            assertThat(requests.ask(ApiKeys.END_TXN, request, EndTxnResponse.class)
+                            .error())
                     .isEqualTo(Errors.NONE);
             SampleData.awaitValues(node.bootstrap(), OUTPUT, List.of(COMMITTED, OPEN, LATER));
             Wait.until("the pending offset is committed", () -> offset(admin) == PENDING_OFFSET);
@@ -110,7 +111,9 @@ final class SampleTransactions {
     }
 
     private static long offset(Admin admin) throws ExecutionException, InterruptedException {
-        var offsets = admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata().get();
+        var offsets = admin.listConsumerGroupOffsets(GROUP)
+                .partitionsToOffsetAndMetadata()
+                .get();
         return Objects.requireNonNull(offsets.get(SampleData.ORDERS)).offset();
     }
 }

@@ -13,7 +13,10 @@ final class SqlNames {
     private SqlNames() {}
 
     static List<String> of(PostgresAccess database) throws IOException, SQLException {
-        return new OutboxDatabase(database, database)
+        // With the schema on the search path, as for the role rowlock, the names of its types would lose their prefix.
+        PostgresAccess qualified =
+                new PostgresAccess(database.url() + "?currentSchema=pg_catalog", database.user(), database.password());
+        return new OutboxDatabase(qualified, qualified)
                 .query(Files.readString(Release.records().resolve("sql-names.sql")));
     }
 }

@@ -39,19 +39,27 @@ final class StateContents {
     }
 
     private void addRights() throws ExecutionException, InterruptedException {
-        admin.describeUserScramCredentials().all().get().forEach((user, description) -> description
-                .credentialInfos()
-                .forEach(info -> add("user", user, info.mechanism(), info.iterations())));
-        admin.describeAcls(AclBindingFilter.ANY).values().get().forEach(acl -> add(
-                "acl",
-                acl.entry().principal(),
-                acl.entry().host(),
-                acl.entry().permissionType(),
-                acl.entry().operation(),
-                acl.pattern().resourceType(),
-                acl.pattern().patternType(),
-                acl.pattern().name()));
-        admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get()
+        admin.describeUserScramCredentials()
+                .all()
+                .get()
+                .forEach((user, description) -> description
+                        .credentialInfos()
+                        .forEach(info -> add("user", user, info.mechanism(), info.iterations())));
+        admin.describeAcls(AclBindingFilter.ANY)
+                .values()
+                .get()
+                .forEach(acl -> add(
+                        "acl",
+                        acl.entry().principal(),
+                        acl.entry().host(),
+                        acl.entry().permissionType(),
+                        acl.entry().operation(),
+                        acl.pattern().resourceType(),
+                        acl.pattern().patternType(),
+                        acl.pattern().name()));
+        admin.describeClientQuotas(ClientQuotaFilter.all())
+                .entities()
+                .get()
                 .forEach((entity, values) -> add("quota", new TreeMap<>(entity.entries()), new TreeMap<>(values)));
     }
 
@@ -62,37 +70,50 @@ final class StateContents {
         switch (type) {
             case SHARE -> {
                 lines.addAll(shareOffsets(admin, group));
-                BrokerContents.only(admin.describeShareGroups(id).all().get()).members()
-                        .forEach(member -> add("  member", member.consumerId(), member.assignment().topicPartitions()));
+                BrokerContents.only(admin.describeShareGroups(id).all().get())
+                        .members()
+                        .forEach(member -> add(
+                                "  member",
+                                member.consumerId(),
+                                member.assignment().topicPartitions()));
             }
-            case STREAMS -> BrokerContents.only(admin.describeStreamsGroups(id).all().get()).members()
-                    .forEach(member -> add(
-                            "  member",
-                            member.memberId(),
-                            member.assignment().activeTasks().stream()
-                                    .map(tasks -> tasks.subtopologyId() + tasks.partitions())
-                                    .toList()));
-            default -> addMembers(BrokerContents.only(admin.describeConsumerGroups(id).all().get()).members());
+            case STREAMS ->
+                BrokerContents.only(admin.describeStreamsGroups(id).all().get())
+                        .members()
+                        .forEach(member -> add(
+                                "  member",
+                                member.memberId(),
+                                member.assignment().activeTasks().stream()
+                                        .map(tasks -> tasks.subtopologyId() + tasks.partitions())
+                                        .toList()));
+            default ->
+                addMembers(BrokerContents.only(
+                                admin.describeConsumerGroups(id).all().get())
+                        .members());
         }
     }
 
     private void addMembers(Collection<MemberDescription> members) {
-        members.forEach(member -> add("  member", member.consumerId(), member.assignment().topicPartitions()));
+        members.forEach(member ->
+                add("  member", member.consumerId(), member.assignment().topicPartitions()));
     }
 
     static List<String> shareOffsets(Admin admin, String group) throws ExecutionException, InterruptedException {
-        return admin.listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
+        return admin
+                .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
                 .partitionsToOffsetInfo(group)
                 .get()
                 .entrySet()
                 .stream()
                 .filter(each -> each.getValue() != null)
-                .map(each -> "  start offset " + each.getKey() + " " + each.getValue().startOffset())
+                .map(each -> "  start offset " + each.getKey() + " "
+                        + each.getValue().startOffset())
                 .sorted()
                 .toList();
     }
 
     private void add(Object... words) {
-        lines.add(String.join(" ", List.of(words).stream().map(Objects::toString).toList()));
+        lines.add(
+                String.join(" ", List.of(words).stream().map(Objects::toString).toList()));
     }
 }

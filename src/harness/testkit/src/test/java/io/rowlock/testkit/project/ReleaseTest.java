@@ -18,8 +18,10 @@ class ReleaseTest {
     @Test
     void everyRecordIsListed() throws IOException {
         try (Stream<Path> files = Files.list(Release.records())) {
-            assertThat(files.filter(Files::isDirectory).map(path -> path.getFileName().toString()))
-                    .containsExactlyInAnyOrderElementsOf(Arrays.stream(Release.values()).map(Release::commit).toList());
+            assertThat(files.filter(Files::isDirectory)
+                            .map(path -> path.getFileName().toString()))
+                    .containsExactlyInAnyOrderElementsOf(
+                            Arrays.stream(Release.values()).map(Release::commit).toList());
         }
     }
 
@@ -33,8 +35,10 @@ class ReleaseTest {
             jars = files.map(jar -> jar.getFileName().toString()).toList();
         }
         assertThat(jars).isNotEmpty().allSatisfy(jar -> {
-            String module = jar.equals("quarkus-rowlock.jar") ? "quarkus/runtime" : jar.replaceAll("^rowlock-|\\.jar$", "");
-            assertThat(ProjectLayout.root().resolve("src/" + module + "/pom.xml")).content()
+            String module =
+                    jar.equals("quarkus-rowlock.jar") ? "quarkus/runtime" : jar.replaceAll("^rowlock-|\\.jar$", "");
+            assertThat(ProjectLayout.root().resolve("src/" + module + "/pom.xml"))
+                    .content()
                     .contains("japicmp-maven-plugin")
                     .doesNotContain("api-of-" + release + "-is-kept");
         });

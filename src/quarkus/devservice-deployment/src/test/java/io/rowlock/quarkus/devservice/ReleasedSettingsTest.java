@@ -23,7 +23,9 @@ class ReleasedSettingsTest {
     void releasedSettingsAreKept(Release release) {
         List<String> released = release.lines("extension-settings.txt");
         assertThat(Arrays.stream(DevServiceConfig.class.getMethods()).map(ReleasedSettingsTest::name))
-                .containsAll(released.stream().map(name -> name.replaceAll("<\\w+>", "*")).toList());
+                .containsAll(released.stream()
+                        .map(name -> name.replaceAll("<\\w+>", "*"))
+                        .toList());
         released.forEach(SettingNamesProcessor::checkName);
     }
 
