@@ -41,11 +41,11 @@ class ReleasedNamesTest {
     /** {@link RowlockProcess} sets these itself. */
     private static final Set<String> SET_BY_HARNESS = Set.of("rowlock.data-dir", "quarkus.http.port");
 
-    /** This one can be set only at run time. */
-    private static final String MOVE_RATE = "reassignment.throttled.rate";
+    /** These can be set only at run time, and are listed only while they are set. */
+    private static final Map<String, String> RUN_TIME_SETTINGS =
+            Map.of("reassignment.throttled.rate", "1000000", "cordoned.node.ids", "2");
 
     private static final Map<String, String> BROKER_SETTINGS_WITHOUT_DEFAULT = Map.of(
-            BROKER + MOVE_RATE, "1000000",
             BROKER + "log.flush.interval.ms", "9223372036854775807",
             BROKER + "log.retention.minutes", "10080",
             BROKER + "log.retention.ms", "604800000",
@@ -74,7 +74,6 @@ class ReleasedNamesTest {
         }
         settings.keySet().removeAll(SET_BY_HARNESS);
         settings.putAll(BROKER_SETTINGS_WITHOUT_DEFAULT);
-        settings.remove(BROKER + MOVE_RATE);
         String port = Integer.toString(FreePorts.take());
         settings.putAll(postgres.access().nodeSettings());
         settings.putAll(Map.of(
@@ -97,7 +96,10 @@ class ReleasedNamesTest {
     void startWithEverySetting() throws Exception {
         node.start();
         try (Admin admin = admin()) {
-            SampleData.set(admin, new ConfigResource(ConfigResource.Type.BROKER, ""), MOVE_RATE, "1000000");
+            ConfigResource allNodes = new ConfigResource(ConfigResource.Type.BROKER, "");
+            for (Map.Entry<String, String> setting : RUN_TIME_SETTINGS.entrySet()) {
+                SampleData.set(admin, allNodes, setting.getKey(), setting.getValue());
+            }
         }
     }
 
@@ -112,14 +114,12 @@ class ReleasedNamesTest {
     void brokerSettingsAreInEffect(Release release) throws Exception {
         try (Admin admin = admin()) {
             Config config = describe(admin, new ConfigResource(ConfigResource.Type.BROKER, "1"));
-            released(release, "node-settings.txt").forEach((name, value) -> {
-                if (name.startsWith(BROKER)) {
-                    assertSetting(
-                            config,
-                            name.substring(BROKER.length()),
-                            BROKER_SETTINGS_WITHOUT_DEFAULT.getOrDefault(name, value));
-                }
-            });
+            Map<String, String> expected = released(release, "node-settings.txt");
+            expected.keySet().removeIf(name -> !name.startsWith(BROKER));
+            expected.putAll(BROKER_SETTINGS_WITHOUT_DEFAULT);
+            RUN_TIME_SETTINGS.forEach((name, value) -> expected.put(BROKER + name, value));
+            assertThat(expected)
+                    .allSatisfy((name, value) -> assertSetting(config, name.substring(BROKER.length()), value));
         }
     }
 
