@@ -2,6 +2,7 @@ package io.rowlock.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.DiskEvent;
 import io.rowlock.testkit.QuietLog;
@@ -54,35 +55,20 @@ class LogSimulationTest {
 
     @Test
     @BothTiers
-    void keepsWhatIsDurableWhateverTheDiskDoes() {
-        int count = Integer.getInteger("rowlock.log.histories", HISTORIES);
-        long first = Long.getLong("rowlock.log.seed", 0);
+    void keepsWhatIsDurableWhateverTheDiskDoes() throws InterruptedException {
+        Seeds seeds = Seeds.of("rowlock.log.seed", "rowlock.log.histories", HISTORIES);
+        int count = seeds.count();
         SimulationStats stats = new SimulationStats();
         // Recovery warns of every truncation, which would print about 100,000 lines.
         try (QuietLog quiet = new QuietLog("io.rowlock.log")) {
-            for (long seed = first; seed < first + count; seed++) {
-                stats.add(run(seed));
-            }
+            seeds.run(seed -> new LogSimulation(seed).run(STEPS), stats::add);
         }
-        System.out.println("Histories of logs from seed " + first + " on: " + stats);
+        System.out.println("Logs of " + seeds + ": " + stats);
         if (count >= HISTORIES) {
             AT_LEAST.forEach((what, least) ->
                     assertThat(stats.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 10_000));
             OF_THE_DISK_AT_LEAST.forEach((what, least) ->
                     assertThat(stats.of(what)).as(what.name()).isGreaterThanOrEqualTo((long) count * least / 10_000));
-        }
-    }
-
-    private static SimulationStats run(long seed) {
-        try {
-            return new LogSimulation(seed).run(STEPS);
-        } catch (IOException | RuntimeException | AssertionError e) {
-            throw new AssertionError(
-                    "History " + seed + " failed. To repeat it: "
-                            + "mvn -pl src/log -am test -Dtest=LogSimulationTest#keepsWhatIsDurableWhateverTheDiskDoes"
-                            + " -Drowlock.log.histories=1 -Drowlock.log.seed="
-                            + seed,
-                    e);
         }
     }
 

@@ -55,6 +55,16 @@ public final class ReplicaSimulation {
         int inSyncChanges;
         int standbyElections;
 
+        void add(Tally other) {
+            acknowledged += other.acknowledged;
+            elections += other.elections;
+            truncations += other.truncations;
+            crashes += other.crashes;
+            lostAnswers += other.lostAnswers;
+            inSyncChanges += other.inSyncChanges;
+            standbyElections += other.standbyElections;
+        }
+
         @Override
         public String toString() {
             return acknowledged + " acknowledged, " + elections + " elections, " + truncations + " truncations, "

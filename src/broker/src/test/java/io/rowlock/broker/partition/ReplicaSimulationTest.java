@@ -2,6 +2,7 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
@@ -13,8 +14,9 @@ import org.junit.jupiter.api.Test;
 @BothTiers
 class ReplicaSimulationTest {
 
-    private static final int HISTORIES = Integer.getInteger("rowlock.replica.histories", Tier.choose(200, 1_000));
-    private static final int FIRST = Integer.getInteger("rowlock.replica.seed", 0);
+    private static final Seeds SEEDS =
+            Seeds.of("rowlock.replica.seed", "rowlock.replica.histories", Tier.choose(200, 1_000));
+    private static final int HISTORIES = SEEDS.count();
 
     /** Lost answers are told, and there are thousands. */
     private final QuietLog quiet = new QuietLog("io.rowlock.broker.partition");
@@ -25,16 +27,15 @@ class ReplicaSimulationTest {
     }
 
     @Test
-    void acknowledgedRecordsSurviveEveryHistory() throws IOException {
+    void acknowledgedRecordsSurviveEveryHistory() throws InterruptedException {
         ReplicaSimulation.Tally tally = new ReplicaSimulation.Tally();
-        for (int seed = FIRST; seed < FIRST + HISTORIES; seed++) {
-            try {
-                new ReplicaSimulation(seed, tally).run(1000);
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError(
-                        "run it alone with -Drowlock.replica.seed=" + seed + " -Drowlock.replica.histories=1", e);
-            }
-        }
+        SEEDS.run(
+                seed -> {
+                    ReplicaSimulation.Tally one = new ReplicaSimulation.Tally();
+                    new ReplicaSimulation(seed, one).run(1000);
+                    return one;
+                },
+                tally::add);
         System.out.println(tally);
         assertThat(tally.acknowledged).isGreaterThan(10 * HISTORIES);
         assertThat(tally.elections).isGreaterThan(HISTORIES);

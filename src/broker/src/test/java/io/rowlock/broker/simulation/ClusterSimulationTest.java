@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
@@ -79,10 +80,11 @@ class ClusterSimulationTest {
     @Test
     @BothTiers
     void invariantsHoldUnderAllFaults() throws InterruptedException {
-        int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
-        long first = Long.getLong("rowlock.simulation.seed", 0);
-        EventCounts events = new SeedRunner(ClusterSimulationTest::run).runAll(first, count);
-        System.out.println("Clusters from seed " + first + " on: " + events);
+        Seeds seeds = Seeds.of(SEEDS);
+        int count = seeds.count();
+        EventCounts events = new EventCounts();
+        seeds.run(ClusterSimulationTest::run, events::add);
+        System.out.println("Clusters of " + seeds + ": " + events);
         if (count >= SEEDS) {
             PER_THOUSAND_AT_LEAST.forEach((what, perThousand) -> {
                 long minimum = (long) count * perThousand / 1000;
@@ -104,12 +106,7 @@ class ClusterSimulationTest {
         try {
             return simulation.run();
         } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
-                    "The cluster of seed " + seed + " went wrong after " + simulation.nowMillis()
-                            + " ms. Once more, it alone: mvn -pl src/broker -am test -Dtest=ClusterSimulationTest"
-                            + " -Drowlock.simulation.seeds=1"
-                            + " -Drowlock.simulation.seed=" + seed,
-                    e);
+            throw new AssertionError("after " + simulation.nowMillis() + " ms: " + e.getMessage(), e);
         }
     }
 }

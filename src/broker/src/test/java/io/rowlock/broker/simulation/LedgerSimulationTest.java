@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.broker.simulation.LedgerSimulation.ModelBug;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
@@ -32,11 +33,11 @@ class LedgerSimulationTest {
     @Test
     @BothTiers
     void modelServicesBookAndEmitEveryTransferOnceAndInOrder() throws InterruptedException {
-        int count = Integer.getInteger("rowlock.simulation.seeds", SEEDS);
-        EventCounts events =
-                new SeedRunner(LedgerSimulationTest::run).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
-        System.out.println("Ledgers: " + events);
-        if (count >= SEEDS) {
+        Seeds seeds = Seeds.of(SEEDS);
+        EventCounts events = new EventCounts();
+        seeds.run(LedgerSimulationTest::run, events::add);
+        System.out.println("Ledgers of " + seeds + ": " + events);
+        if (seeds.count() >= SEEDS) {
             assertThat(List.of(
                             "transfers",
                             "services paused",
@@ -96,11 +97,6 @@ class LedgerSimulationTest {
     }
 
     private static EventCounts run(long seed) {
-        try {
-            return LedgerSimulation.run(seed, ModelBug.NONE);
-        } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
-                    "Repeat it with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
-        }
+        return LedgerSimulation.run(seed, ModelBug.NONE);
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
 import java.util.function.LongFunction;
@@ -24,28 +25,16 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
         }
     }
 
-    /**
-     * Runs the seeds, and checks that these events occurred. {@code rowlock.simulation.seeds} overrides the number of seeds, and
-     * {@code rowlock.simulation.seed} sets the first.
-     */
-    final void assertPasses(int seeds, String... expectedEvents) throws InterruptedException {
-        int count = Integer.getInteger("rowlock.simulation.seeds", seeds);
-        EventCounts events =
-                new SeedRunner(this::runNamingSeed).runAll(Long.getLong("rowlock.simulation.seed", 0), count);
+    /** Runs the {@link Seeds}, and checks that these events occurred. */
+    final void assertPasses(int defaultCount, String... expectedEvents) throws InterruptedException {
+        Seeds seeds = Seeds.of(defaultCount);
+        EventCounts events = new EventCounts();
+        seeds.run(this::run, events::add);
 
-        System.out.println(getClass().getSimpleName() + ": " + events);
-        if (count >= seeds) {
+        System.out.println(getClass().getSimpleName() + ", " + seeds + ": " + events);
+        if (seeds.count() >= defaultCount) {
             assertThat(expectedEvents)
                     .allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
-        }
-    }
-
-    private EventCounts runNamingSeed(long seed) {
-        try {
-            return run(seed);
-        } catch (RuntimeException | AssertionError e) {
-            throw new AssertionError(
-                    "Repeat it with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
         }
     }
 

@@ -2,6 +2,8 @@ package io.rowlock.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
@@ -13,21 +15,28 @@ import org.junit.jupiter.api.Test;
 class CompactionSimulationTest {
     private static final int HISTORIES = Tier.choose(80, 500);
 
+    private int compactions;
+    private int crashes;
+
     @Test
-    void retainsTheSameRecordsAsKafkaAcrossCrashes() throws IOException, InvalidRecordsException {
-        int compactions = 0;
-        int crashes = 0;
-        for (int seed = 0; seed < HISTORIES; seed++) {
-            CompactionSimulation history = new CompactionSimulation(seed);
-            try {
-                history.run(80);
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("seed " + seed, e);
-            }
-            compactions += history.compactions();
-            crashes += history.crashes();
+    void retainsTheSameRecordsAsKafkaAcrossCrashes() throws InterruptedException {
+        Seeds seeds = Seeds.of(HISTORIES);
+        try (QuietLog quiet = new QuietLog("io.rowlock.log")) {
+            seeds.run(CompactionSimulationTest::run, history -> {
+                compactions += history.compactions();
+                crashes += history.crashes();
+            });
         }
-        assertThat(compactions).isGreaterThan(4 * HISTORIES);
-        assertThat(crashes).isGreaterThan(2 * HISTORIES);
+        System.out.println(compactions + " compactions and " + crashes + " crashes in " + seeds);
+        if (seeds.count() >= HISTORIES) {
+            assertThat(compactions).isGreaterThan(4 * seeds.count());
+            assertThat(crashes).isGreaterThan(2 * seeds.count());
+        }
+    }
+
+    private static CompactionSimulation run(long seed) throws IOException, InvalidRecordsException {
+        CompactionSimulation history = new CompactionSimulation(seed);
+        history.run(80);
+        return history;
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.log.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
@@ -45,22 +46,16 @@ class JournalSimulationTest {
 
     @Test
     @BothTiers
-    void confirmedBatchesSurviveCrashes() {
-        int seeds = Integer.getInteger("rowlock.simulation.seeds", Tier.choose(DEFAULT_SEEDS, 4_000));
-        long first = Long.getLong("rowlock.simulation.seed", 0);
+    void confirmedBatchesSurviveCrashes() throws InterruptedException {
+        Seeds seeds = Seeds.of(Tier.choose(DEFAULT_SEEDS, 4_000));
         Map<String, Long> events = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
-            try {
-                new JournalSimulation(seed).run().forEach((event, count) -> events.merge(event, count, Long::sum));
-            } catch (IOException | RuntimeException | AssertionError e) {
-                throw new AssertionError(
-                        "Repeat with -Drowlock.simulation.seeds=1 -Drowlock.simulation.seed=" + seed, e);
-            }
-        }
-        System.out.println("Journal histories: " + events);
-        if (seeds >= DEFAULT_SEEDS) {
+        seeds.run(
+                seed -> new JournalSimulation(seed).run(),
+                counts -> counts.forEach((event, count) -> events.merge(event, count, Long::sum)));
+        System.out.println("Journals of " + seeds + ": " + events);
+        if (seeds.count() >= DEFAULT_SEEDS) {
             PER_HUNDRED_AT_LEAST.forEach((event, least) ->
-                    assertThat(events.get(event)).as(event).isGreaterThanOrEqualTo((long) least * seeds / 100));
+                    assertThat(events.get(event)).as(event).isGreaterThanOrEqualTo((long) least * seeds.count() / 100));
         }
     }
 
