@@ -2,6 +2,7 @@ package io.rowlock.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Objects;
 import io.netty.buffer.Unpooled;
 import io.rowlock.log.LogModel.Batch;
 import io.rowlock.log.directory.LogDirectory;
@@ -171,6 +172,9 @@ final class SimulatedLog {
         } catch (CorruptLogException e) {
             // A torn sector may look like corruption, and a failed sync can leave any bytes. Durable data survives.
             assertThat(disk).as(e.getMessage()).isNotNull();
+            if (Objects.requireNonNull(disk).events().of(DiskEvent.FAILED_SYNC) == 0) {
+                assertThat(e).as("damage below the recovery point").hasMessageContaining("a crash does not explain");
+            }
             stats.count("truncations by the operator");
             truncateAsAnOperator(e);
             opened = openLog();

@@ -99,9 +99,7 @@ public final class LogRecovery {
             TruncationMarker.syncInterrupted(disk, directory, bases);
         }
         boolean haveEpochs = loadEpochs();
-        while (bases.size() > 1 && bases.get(1) <= context.logStartOffset()) {
-            deleteSegment(bases.remove(0));
-        }
+        deleteBelowLogStart(bases);
         if (bases.isEmpty()) {
             return createEmpty(context.logStartOffset());
         }
@@ -147,6 +145,20 @@ public final class LogRecovery {
                 unsynced,
                 loader.scannedBytes(),
                 staleTransactionIndexes);
+    }
+
+    /** Syncs the directory first, because a killed process may have left the name of the first remaining segment unsynced. */
+    private void deleteBelowLogStart(List<Long> bases) throws IOException {
+        if (startsWithDeletedSegment(bases)) {
+            disk.syncDirectory(directory);
+        }
+        while (startsWithDeletedSegment(bases)) {
+            deleteSegment(bases.remove(0));
+        }
+    }
+
+    private boolean startsWithDeletedSegment(List<Long> bases) {
+        return bases.size() > 1 && bases.get(1) <= context.logStartOffset();
     }
 
     /**
@@ -277,6 +289,9 @@ public final class LogRecovery {
     /**
      * Empties a log that ends below its start offset. A power loss causes this if the start offset was raised above the
      * synced end.
+     *
+     * <p>The new segment is durable before the old ones are deleted. Another power loss could otherwise drop it and bring
+     * back an old segment. The log would then end below its recovery point, and count as corrupt.
      */
     private Recovered truncateFully(List<Long> bases, long end, long logStart) throws IOException {
         LOG.log(
@@ -289,19 +304,24 @@ public final class LogRecovery {
         for (Segment segment : closed) {
             segment.file().release();
         }
-        for (long base : bases) {
-            deleteSegment(base);
-        }
         closed.clear();
         staleTransactionIndexes.clear();
         unsynced.clear();
         setEpochs(LeaderEpochs.NONE);
-        return createEmpty(logStart);
+        Recovered empty = createEmpty(logStart);
+        for (long base : bases) {
+            deleteSegment(base);
+        }
+        return empty;
     }
 
     private Recovered createEmpty(long logStart) throws IOException {
         ActiveSegment active = new ActiveSegment(environment, directory, logStart);
         active.createFiles();
+        if (logStart > 0) {
+            // The recovery point moves to the log start offset, so a clean shutdown would sync nothing.
+            disk.syncDirectory(directory);
+        }
         setEpochs(epochsOf(logStart, logStart));
         return new Recovered(
                 closed,

@@ -1,5 +1,6 @@
 package io.rowlock.log.segment;
 
+import java.util.List;
 import java.io.IOException;
 
 /**
@@ -25,15 +26,32 @@ final class DeletedSegment {
     /**
      * Renames the files, as Kafka does. This frees the names and marks the files as garbage for the next start. Current
      * readers continue.
+     *
+     * <p>The directory is synced first, because the segment that follows may have been created since the last sync. A power
+     * loss could otherwise drop that segment and undo only some of the renames. The log would then end with an old segment,
+     * below its recovery point, and count as corrupt.
      */
-    synchronized void rename() throws IOException {
-        if (state == State.ORIGINAL_NAMES) {
-            segment.renameForDeletion();
-            state = State.RENAMED;
+    static void renameAll(List<DeletedSegment> segments) throws IOException {
+        boolean directorySynced = false;
+        for (DeletedSegment segment : segments) {
+            directorySynced |= segment.rename(directorySynced);
         }
     }
 
-    /** Deletes the files unless they still have readers. Returns whether the deletion is finished. */
+    /** Returns false if there was nothing to rename. */
+    private synchronized boolean rename(boolean directorySynced) throws IOException {
+        if (state != State.ORIGINAL_NAMES) {
+            return false;
+        }
+        if (!directorySynced) {
+            segment.syncDirectory();
+        }
+        segment.renameForDeletion();
+        state = State.RENAMED;
+        return true;
+    }
+
+    /** Deletes the renamed files unless they still have readers. Returns whether the deletion is finished. */
     synchronized boolean delete() throws IOException {
         if (state == State.FINISHED) {
             return true;
@@ -41,7 +59,6 @@ final class DeletedSegment {
         if (segment.file().isShared()) {
             return false;
         }
-        rename();
         abandon();
         segment.deleteFiles();
         return true;

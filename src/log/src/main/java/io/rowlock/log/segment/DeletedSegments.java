@@ -32,9 +32,7 @@ public final class DeletedSegments {
 
     /** Renames their files, because new segments may need the names. Returns whether there are any. */
     public boolean renameAll() throws IOException {
-        for (DeletedSegment deleted : all) {
-            deleted.rename();
-        }
+        DeletedSegment.renameAll(all);
         return !all.isEmpty();
     }
 

@@ -112,6 +112,10 @@ public final class Segment {
         files.renameForDeletion(suffix, !snapshotRetained);
     }
 
+    void syncDirectory() throws IOException {
+        files.syncDirectory();
+    }
+
     /** Changes the suffix of the file names. */
     public void rename(String newSuffix) throws IOException {
         files.changeSuffix(newSuffix);

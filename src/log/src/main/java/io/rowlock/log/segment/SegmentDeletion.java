@@ -22,13 +22,12 @@ public final class SegmentDeletion {
 
     /** Adds the suffix {@code .deleted} to the files. */
     public void rename() throws IOException {
-        for (DeletedSegment segment : segments) {
-            segment.rename();
-        }
+        DeletedSegment.renameAll(segments);
     }
 
     /** Deletes the files that have no readers, and returns whether all are deleted. May take long. */
     public boolean run() throws IOException {
+        rename();
         boolean all = true;
         for (DeletedSegment segment : segments) {
             all &= segment.delete();

@@ -129,6 +129,10 @@ final class SegmentFileSet {
         }
     }
 
+    void syncDirectory() throws IOException {
+        disk.syncDirectory(directory);
+    }
+
     private void syncIndex(Path path) throws IOException {
         try (DiskFile file = openForSync(path)) {
             SyncFailureMarker.sync(disk, path, file);
