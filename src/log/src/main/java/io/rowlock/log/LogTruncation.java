@@ -1,5 +1,6 @@
 package io.rowlock.log;
 
+import io.rowlock.ports.DiskFullException;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
@@ -52,10 +53,10 @@ final class LogTruncation {
     void truncateTo(long offset, LogConfig config) throws IOException {
         SegmentTruncator truncator = new SegmentTruncator(environment, directory, config);
         SegmentTruncator.TruncationPoint point = truncator.findTruncationPoint(contents.view(), offset);
-        TruncationMarker.create(disk, directory);
         // Lower to the segment's base offset: its indexes are rebuilt, and indexes below the recovery point are
         // trusted.
-        recoveryPoints.lowerTo(point.segmentBaseOffset(), point.offset());
+        lowerCheckpoints(point.segmentBaseOffset(), point.offset());
+        TruncationMarker.create(disk, directory);
         if (point.offset() <= contents.logStartOffset()) {
             deleteEpochCheckpoint();
         }
@@ -67,10 +68,10 @@ final class LogTruncation {
 
     /** As {@link PartitionLog#truncateFullyAndStartAt}. */
     void truncateFullyAndStartAt(long offset, LogConfig config) throws IOException {
-        TruncationMarker.create(disk, directory);
         // A crash here can leave any prefix of the old log. Deleted segments must not reappear with it.
         removal.renameDeletedSegments();
-        recoveryPoints.lowerTo(0, 0);
+        lowerCheckpoints(0, 0);
+        TruncationMarker.create(disk, directory);
         deleteEpochCheckpoint();
         producerStore.deleteSnapshotsAfter(-1);
         sync.onFullTruncation();
@@ -87,6 +88,15 @@ final class LogTruncation {
         LeaderEpochs before = contents.view().epochs();
         apply(truncator.truncateUnpublished(contents.view()));
         finish(before);
+    }
+
+    /** This is the only step of a truncation that needs disk space, so it runs before any record is removed. */
+    private void lowerCheckpoints(long recoveryPoint, long logStart) throws IOException {
+        try {
+            recoveryPoints.lowerTo(recoveryPoint, logStart);
+        } catch (DiskFullException e) {
+            throw new TruncationPostponedException(directory, e);
+        }
     }
 
     private void apply(SegmentTruncator.Result result) throws IOException {

@@ -373,6 +373,8 @@ public final class PartitionLog {
      *
      * <p>Blocks until the truncation is durable, and rebuilds the producer state. Must not be called between
      * {@link #beginReplacement} and {@link #endReplacement}.
+     *
+     * @throws TruncationPostponedException if the disk is full
      */
     public void truncateTo(long offset) throws IOException {
         requireUsableAndNothingStaged();
@@ -388,12 +390,18 @@ public final class PartitionLog {
         try {
             journal.release();
             truncation.truncateTo(offset, appender.config());
+        } catch (TruncationPostponedException e) {
+            throw e;
         } catch (IOException e) {
             throw health.fail("cannot truncate " + directory, e);
         }
     }
 
-    /** Deletes all records and continues at {@code offset}. Blocks until that is durable. */
+    /**
+     * Deletes all records and continues at {@code offset}. Blocks until that is durable.
+     *
+     * @throws TruncationPostponedException if the disk is full
+     */
     public void truncateFullyAndStartAt(long offset) throws IOException {
         requireUsableAndNothingStaged();
         removal.requireNotReplacing();
@@ -401,6 +409,8 @@ public final class PartitionLog {
         try {
             journal.release();
             truncation.truncateFullyAndStartAt(offset, appender.config());
+        } catch (TruncationPostponedException e) {
+            throw e;
         } catch (IOException e) {
             throw health.fail("cannot truncate " + directory, e);
         }

@@ -37,6 +37,9 @@ final class LogSimulation {
 
     private static final int PRODUCERS = 3;
 
+    /** The space that the data directory reserves for its checkpoints. Another process may take it once it is freed. */
+    private static final int SPARE_BYTES = 64 * 1024;
+
     private final SimulatedLog sim;
     private final boolean transactional;
     private int mostSegmentBytes;
@@ -326,7 +329,9 @@ final class LogSimulation {
         long boundary = offset >= sim.model.end ? sim.model.end : holdingOrSelf(offset);
         sim.durable = Math.min(sim.durable, boundary);
         sim.durableStart = Math.min(sim.durableStart, boundary);
-        sim.log().truncateTo(offset);
+        if (!truncateTo(offset)) {
+            return;
+        }
         sim.stats.count("truncations");
         sim.model.truncate(boundary);
         sim.model.start = Math.min(sim.model.start, boundary);
@@ -334,6 +339,27 @@ final class LogSimulation {
         assertThat(sim.log().view().logEndOffset()).isEqualTo(sim.model.end);
         assertThat(sim.log().view().logStartOffset()).isEqualTo(sim.model.start);
         sim.checkAll();
+    }
+
+    /** Returns whether the log was truncated. A full disk may postpone that, and the log then continues unchanged. */
+    private boolean truncateTo(long offset) throws IOException {
+        SimDisk full = sim.fault == SimulatedDiskFault.FULL && sim.random.chance(500) ? sim.disk : null;
+        if (full == null) {
+            sim.log().truncateTo(offset);
+            return true;
+        }
+        full.setCapacity(full.usedBytes() + sim.random.nextInt(30) - sim.random.nextInt(2) * SPARE_BYTES);
+        try {
+            sim.log().truncateTo(offset);
+            sim.stats.count("truncations on a full disk");
+            return true;
+        } catch (TruncationPostponedException e) {
+            sim.stats.count("truncations postponed");
+            assertThat(sim.log().view().logEndOffset()).isEqualTo(sim.model.end);
+            return false;
+        } finally {
+            full.setCapacity(Long.MAX_VALUE);
+        }
     }
 
     /** The divergence point that a leader could report (KIP-101): the end of one of the last 3 epochs. */

@@ -35,6 +35,8 @@ class LogSimulationTest {
             Map.entry("clean stops", 3_000),
             Map.entry("truncations", 10_000),
             Map.entry("truncations by epoch", 1_000),
+            Map.entry("truncations on a full disk", 500),
+            Map.entry("truncations postponed", 50),
             Map.entry("deletions of segments", 2_000),
             Map.entry("ends lost that were not durable", 10_000),
             Map.entry("writes rolled back on a full disk", 1_000),

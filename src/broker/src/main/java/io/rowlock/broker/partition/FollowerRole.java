@@ -299,7 +299,8 @@ final class FollowerRole implements Role {
     }
 
     /**
-     * Changes the log while no write, sync or compaction is running.
+     * Changes the log while no write, sync or compaction is running. If the disk is too full for that, the follower fetches
+     * from its unchanged position after a delay, and the leader requests the truncation again.
      *
      * @param then runs if the change succeeded and this role has not ended
      * @param after always runs, last
@@ -312,11 +313,15 @@ final class FollowerRole implements Role {
             Runnable after) {
         partition.maintenance().runExclusively(() -> {
             try {
-                if (!done.isDone() && log.change(what, change)) {
-                    long end = log.endOffset();
-                    requestedLogStart = 0;
-                    publishView(Math.min(published.get().highWatermark(), end), true);
+                if (done.isDone()) {
+                    return;
+                }
+                requestedLogStart = 0;
+                if (log.change(what, change)) {
+                    publishView(Math.min(published.get().highWatermark(), log.endOffset()), true);
                     then.run();
+                } else {
+                    completeAfterDelay(done, 0);
                 }
             } finally {
                 after.run();

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.log.TruncationPostponedException;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -239,8 +240,8 @@ final class ReplicaLog {
     }
 
     /**
-     * Modifies the log. Returns false if the log is not usable or the change failed; the listener is notified of a
-     * failure.
+     * Modifies the log. Returns false if the log is not usable, a full disk postponed a truncation, or the change failed.
+     * The listener is notified of a failure.
      *
      * @param what describes a failure, such as "cannot write"
      */
@@ -252,6 +253,8 @@ final class ReplicaLog {
         try {
             change.apply(current);
             return true;
+        } catch (TruncationPostponedException e) {
+            reservation.onDiskFull(key);
         } catch (LogFailedException e) {
             if (e.outOfSpace()) {
                 onDiskFull(current);

@@ -2,6 +2,8 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.partition.PartitionView;
+import java.util.Objects;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
@@ -10,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Cuts links between nodes that all reach the store, without other faults. */
+/** Cuts links between nodes that all reach the store, mostly without other faults. */
 class IsolatedLeaderSimulationTest extends SteppedCluster {
 
     private static final Duration LONG = SimWorld.LEASE_TTL.multipliedBy(3);
@@ -28,6 +30,10 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
 
     private long acknowledged() {
         return world.events.of("records acknowledged by all");
+    }
+
+    private PartitionView view(int nodeId) {
+        return Objects.requireNonNull(cluster.view(nodeId, 0));
     }
 
     private void cut(SimNode one, SimNode other) {
@@ -55,6 +61,32 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
         world.network.healAll();
         step(LONG);
         assertThat(partition().inSyncReplicas()).hasSize(3);
+    }
+
+    @Test
+    void aFormerLeaderOnAFullDiskTruncatesOnceItHasSpace() {
+        step(Duration.ofSeconds(30));
+        PartitionInfo before = partition();
+        SimNode former = cluster.node(before.leader());
+        followers(before).forEach(node -> cut(former, node));
+        step(Duration.ofMillis(500));
+        // Another process takes all space that the node frees.
+        former.fillDisk(Integer.MIN_VALUE);
+        step(LONG);
+        assertThat(partition().leader()).isPositive().isNotEqualTo(former.id);
+
+        world.network.healAll();
+        step(LONG);
+        assertThat(partition().offlineReplicas()).isEmpty();
+        assertThat(view(former.id).endOffset())
+                .as("the end of the diverging log")
+                .isGreaterThan(view(partition().leader()).epochStartOffset());
+        assertThat(partition().inSyncReplicas()).doesNotContain(former.id);
+
+        former.freeDiskSpace();
+        step(LONG);
+        assertThat(partition().inSyncReplicas()).hasSize(3);
+        assertThat(former.runs()).isEqualTo(1);
     }
 
     /** The followers do not replicate from each other, and are not neighbours. */

@@ -372,7 +372,7 @@ public final class SimDisk implements Disk {
         long growth =
                 Math.max(0, (long) position + bytes.length - file.content().size());
         long room = capacityBytes == Long.MAX_VALUE ? Long.MAX_VALUE : capacityBytes - tree.usedBytes();
-        if (growth > room) {
+        if (growth > Math.max(0, room)) {
             int fits = (int) Math.max(0, bytes.length - (growth - Math.max(0, room)));
             file.write(position, Arrays.copyOf(bytes, fits));
             throw full();

@@ -414,14 +414,7 @@ public final class LogDirectory implements AutoCloseable {
                 checkpoints.logStarts().raise(start.partition(), start.offset());
             }
         }
-        try {
-            checkpoints.logStarts().write();
-        } catch (DiskFullException e) {
-            if (!spare.release()) {
-                throw e;
-            }
-            checkpoints.logStarts().write();
-        }
+        spare.useIfFull(checkpoints.logStarts()::write);
     }
 
     /** Durably lowers the checkpoints to these offsets. One call prepares the truncation of many logs. */
@@ -431,7 +424,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private synchronized void lowerCheckpoints(
             Map<TopicPartition, Long> recoveryLimits, Map<TopicPartition, Long> limits) throws IOException {
-        checkpoints.lower(recoveryLimits, limits);
+        spare.useIfFull(() -> checkpoints.lower(recoveryLimits, limits));
     }
 
     /**

@@ -24,6 +24,9 @@ final class OffsetCheckpoint {
      */
     private final Set<TopicPartition> removed = new HashSet<>();
 
+    /** Whether an offset was lowered here but may still be higher in the file, because the write failed. */
+    private boolean loweredUnwritten;
+
     private OffsetCheckpoint(Disk disk, Path file, Map<TopicPartition, Long> offsets) {
         this.disk = disk;
         this.file = file;
@@ -74,19 +77,19 @@ final class OffsetCheckpoint {
         known.values().removeIf(offset -> offset == 0);
         CheckpointFile.write(disk, file, known);
         removed.clear();
+        loweredUnwritten = false;
     }
 
     /** Lowers the offsets that are above these, durably. */
     void lower(Map<TopicPartition, Long> limits) throws IOException {
-        boolean changed = false;
         for (Map.Entry<TopicPartition, Long> limit : limits.entrySet()) {
             Long current = offsets.get(limit.getKey());
             if (current != null && current > limit.getValue()) {
                 offsets.put(limit.getKey(), limit.getValue());
-                changed = true;
+                loweredUnwritten = true;
             }
         }
-        if (changed) {
+        if (loweredUnwritten) {
             write();
         }
     }

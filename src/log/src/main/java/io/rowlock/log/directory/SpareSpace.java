@@ -9,8 +9,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 
 /**
- * A file that reserves disk space for the checkpoint write that allows deleting records on a full disk. It is deleted
- * for that write, and re-created when there is space. Only its length matters, so a crash cannot corrupt it. Not
+ * A file that reserves disk space for the checkpoint writes that allow deleting or truncating records on a full disk. It is deleted
+ * for such a write, and re-created when there is space. Only its length matters, so a crash cannot corrupt it. Not
  * thread-safe.
  */
 final class SpareSpace {
@@ -19,6 +19,11 @@ final class SpareSpace {
 
     /** The file grows in steps of this size. */
     static final int STEP_BYTES = 64 * 1024;
+
+    /** A write that can be repeated after it hit a full disk. */
+    interface Write {
+        void run() throws IOException;
+    }
 
     private final Disk disk;
     private final Path root;
@@ -80,17 +85,23 @@ final class SpareSpace {
         }
     }
 
-    /**
-     * Frees the space. Returns false if none was reserved. Syncs the directory, because a file system may free blocks
-     * only after the deletion is durable.
-     */
-    boolean release() throws IOException {
-        if (bytes == 0) {
-            return false;
+    /** Runs {@code write}. If the disk is full, frees the reserved space and runs it again. */
+    void useIfFull(Write write) throws IOException {
+        try {
+            write.run();
+        } catch (DiskFullException e) {
+            if (bytes == 0) {
+                throw e;
+            }
+            release();
+            write.run();
         }
+    }
+
+    /** Syncs the directory, because a file system may free blocks only after the deletion is durable. */
+    private void release() throws IOException {
         bytes = 0;
         disk.deleteIfExists(file);
         disk.syncDirectory(root);
-        return true;
     }
 }

@@ -1,0 +1,237 @@
+package io.rowlock.log.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.netty.buffer.ByteBuf;
+import io.rowlock.log.AppendOrigin;
+import io.rowlock.log.Batches;
+import io.rowlock.log.LogConfig;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.PartitionLog;
+import io.rowlock.log.StageResult;
+import io.rowlock.log.SyncRequest;
+import io.rowlock.log.TopicPartition;
+import io.rowlock.log.TruncationPostponedException;
+import io.rowlock.log.compaction.CompactionConfig;
+import io.rowlock.log.compaction.CompactionRun;
+import io.rowlock.log.directory.LogDirectory.Checkpoint;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.testkit.PowerLoss;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.SimClock;
+import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.SimRandom;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Deletes or truncates records, and checks that the log and its checkpoints agree after a power loss. */
+class RemovedRecordsTest {
+    private static final Path ROOT = Path.of("/data");
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+
+    /** Each power loss keeps another subset of the unsynced changes. */
+    private static final int POWER_LOSSES = 100;
+
+    private final QuietLog quiet = new QuietLog("io.rowlock.log");
+    private SimDisk disk = new SimDisk(0);
+    private LogEnvironment environment;
+    private LogDirectory directory;
+    private PartitionLog log;
+
+    @AfterEach
+    void restoreLogging() {
+        quiet.close();
+    }
+
+    @Test
+    void aLogThatRecoveryEmptiedOpensAfterACleanShutdownAndAPowerLoss() throws IOException {
+        for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            create(seed);
+            checkpoint();
+            append(Batches.plain(7, 1));
+            deleteBefore(6);
+            losePower();
+            long end = log.view().logEndOffset();
+
+            log.close(true);
+            directory.writeCheckpoints(Map.of(PARTITION, Checkpoint.of(log, 0)));
+            directory.markCleanShutdown(1);
+            losePower();
+
+            assertThat(log.view().logStartOffset()).isEqualTo(6);
+            assertThat(log.view().logEndOffset()).isEqualTo(end);
+        }
+    }
+
+    @Test
+    void aLogThatRecoveryEmptiedOpensAfterUnsyncedRollsAndAPowerLoss() throws IOException {
+        for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            create(seed);
+            for (int segment = 0; segment < 2; segment++) {
+                appendAndCheckpoint(2);
+                log.roll();
+            }
+            append(Batches.plain(5, 1));
+            deleteBefore(8);
+            losePower();
+            for (int segment = 0; segment < 3; segment++) {
+                append(Batches.plain(2, 1));
+                log.roll();
+            }
+
+            losePower();
+
+            assertThat(log.view().logStartOffset()).isEqualTo(8);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLogOpensIfThePowerFailsWhileAllItsSyncedSegmentsAreDeleted(boolean byTheNextProcess) throws IOException {
+        for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            create(seed);
+            for (int segment = 0; segment < 2; segment++) {
+                appendAndCheckpoint(2);
+                log.roll();
+            }
+            deleteBefore(4);
+            if (byTheNextProcess) {
+                disk.killProcess();
+                open();
+            } else {
+                Objects.requireNonNull(log.takeDeletion()).run();
+            }
+
+            losePower();
+
+            assertThat(log.view().logStartOffset()).isEqualTo(4);
+            assertThat(log.view().logEndOffset()).isEqualTo(4);
+        }
+    }
+
+    /** Compaction ignores transactions below the log start offset, so their records must never return. */
+    @Test
+    void theDeletedRecordsOfAnOpenTransactionStayDeletedAfterACompaction() throws IOException {
+        for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            create(seed);
+            append(keyed().producer(7, (short) 0, 0).transactional().build());
+            append(keyed().build());
+            append(keyed().build());
+            log.roll();
+            appendAndCheckpoint(1);
+            deleteBefore(1);
+            log.stage(new EndTransactionMarker(true, 0).toBatch(7, (short) 0, 1), 1, AppendOrigin.COORDINATOR);
+            log.write();
+            CompactionRun run =
+                    CompactionRun.begin(environment, log, 0, new CompactionConfig(0, 0, Long.MAX_VALUE, 0), 1 << 16);
+            long sizeBefore = log.view().sizeInBytes();
+            run.runToEnd();
+            assertThat(log.view().sizeInBytes()).isLessThan(sizeBefore);
+
+            losePower();
+
+            assertThat(log.view().logStartOffset()).isEqualTo(1);
+            assertThat(log.view().logEndOffset()).isGreaterThanOrEqualTo(4);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTruncationOnAFullDiskUsesTheSpareSpace(boolean fully) throws IOException {
+        createForTruncation();
+        disk.setCapacity(disk.usedBytes());
+
+        truncate(fully);
+
+        losePower();
+        assertThat(log.view().logEndOffset()).isEqualTo(2);
+    }
+
+    /** The retry must write the checkpoint, although the first attempt has already lowered it in memory. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTruncationWithoutAnySpaceIsPostponed(boolean fully) throws IOException {
+        createForTruncation();
+        disk.setCapacity(0);
+
+        assertThatThrownBy(() -> truncate(fully)).isInstanceOf(TruncationPostponedException.class);
+        assertThat(log.isFailed()).isFalse();
+        assertThat(log.view().logEndOffset()).isEqualTo(4);
+
+        disk.setCapacity(Long.MAX_VALUE);
+        truncate(fully);
+        losePower();
+        assertThat(log.view().logEndOffset()).isEqualTo(2);
+    }
+
+    /** The other partition keeps the checkpoint file from being empty. */
+    private void createForTruncation() throws IOException {
+        create(0);
+        appendAndCheckpoint(2);
+        appendAndCheckpoint(2);
+        directory.writeCheckpoints(Map.of(new TopicPartition("other", 0), new Checkpoint(9, 0, 0, 0)));
+    }
+
+    private void truncate(boolean fully) throws IOException {
+        if (fully) {
+            log.truncateFullyAndStartAt(2);
+        } else {
+            log.truncateTo(2);
+        }
+    }
+
+    private void create(int seed) throws IOException {
+        disk = new SimDisk(seed);
+        disk.setPowerLoss(PowerLoss.WORST);
+        open();
+    }
+
+    private void losePower() throws IOException {
+        disk.losePower();
+        open();
+    }
+
+    private void open() throws IOException {
+        environment = new LogEnvironment(disk, new SimClock(), new SimRandom(1));
+        directory = LogDirectory.open(environment, ROOT);
+        log = directory.openLog(PARTITION, new UUID(1, 2), LogConfig.DEFAULT, ProducerStateConfig.DEFAULT);
+    }
+
+    private static RecordBatchBuilder keyed() {
+        return new RecordBatchBuilder(CompressionType.NONE).add(1, new byte[] {'k'}, new byte[] {'v'});
+    }
+
+    private void append(ByteBuf batch) throws IOException {
+        assertThat(log.stage(batch, 1, AppendOrigin.CLIENT)).isInstanceOf(StageResult.Staged.class);
+        log.write();
+    }
+
+    private void appendAndCheckpoint(int records) throws IOException {
+        append(Batches.plain(records, 1));
+        checkpoint();
+    }
+
+    private void checkpoint() throws IOException {
+        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        request.run();
+        log.completeSync(request, null);
+        directory.writeCheckpoints(Map.of(PARTITION, Checkpoint.of(log, 0)));
+    }
+
+    private void deleteBefore(long offset) throws IOException {
+        directory.raiseLogStarts(List.of(new LogStartUpdate(PARTITION, offset, log.truncationCount())));
+        log.advanceLogStart(offset);
+    }
+}
