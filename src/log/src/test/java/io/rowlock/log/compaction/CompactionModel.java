@@ -34,9 +34,6 @@ final class CompactionModel {
     /** Below this offset a compaction has ended. */
     private long cleanedUntil;
 
-    /** A crash may bring back what lay below it; nobody compacts that. */
-    private long startMax;
-
     /** When a tombstone was first cleaned at the earliest, by offset; it may go so much later. */
     private final NavigableMap<Long, Long> cleanedAt = new TreeMap<>();
 
@@ -57,11 +54,6 @@ final class CompactionModel {
     void cut(long end) {
         written.tailMap(end, true).clear();
         transactions.truncate(end);
-    }
-
-    /** The log was made to begin here. */
-    void start(long offset) {
-        startMax = Math.max(startMax, offset);
     }
 
     /** A compaction begins, which may go as far as {@code until}. */
@@ -102,8 +94,7 @@ final class CompactionModel {
             } else if (transactions.outcome(offset) == TransactionModel.Outcome.OPEN) {
                 assertThat(held).as("an open transaction").containsKey(offset);
             } else if (held.containsKey(offset)) {
-                boolean stale = offset >= startMax
-                        && offset < cleanedUntil
+                boolean stale = offset < cleanedUntil
                         && (key == null
                                 || transactions.outcome(offset) == TransactionModel.Outcome.ABORTED
                                 || lastCleaned.getOrDefault(key, offset) > offset);
@@ -125,8 +116,7 @@ final class CompactionModel {
 
     /** Checks the last stable offset and the aborted transactions that fetches return. */
     void checkTransactions(PartitionLog log, SimRandom random) throws IOException {
-        transactions.check(
-                log, Math.max(startMax, log.view().logStartOffset()), log.view().logEndOffset(), random);
+        transactions.check(log, log.view().logStartOffset(), log.view().logEndOffset(), random);
     }
 
     /** All records from the log's start on; batches are whole, valid, and in order without gaps between segments. */

@@ -2,6 +2,7 @@ package io.rowlock.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.log.directory.LogStartUpdate;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.LogConfig;
@@ -66,6 +67,7 @@ final class CompactionSimulation {
     private @Nullable PartitionLog log;
     private @Nullable CompactionRun run;
     private long durable;
+    private long durableStart;
     private long nextProducer = 1;
     private int compactions;
     private int crashes;
@@ -123,6 +125,7 @@ final class CompactionSimulation {
         PartitionLog next = opened.openLog(PARTITION, TOPIC, config, new ProducerStateConfig(1_000_000, 100));
         log = next;
         assertThat(next.view().logEndOffset()).as("the durable end").isGreaterThanOrEqualTo(durable);
+        assertThat(next.view().logStartOffset()).as("the durable start").isGreaterThanOrEqualTo(durableStart);
         model.cut(next.view().logEndOffset());
         for (String name : disk.list(next.directory())) {
             assertThat(name).doesNotEndWith(".cleaned").doesNotEndWith(".swap").doesNotEndWith(".deleted");
@@ -285,12 +288,15 @@ final class CompactionSimulation {
         check();
     }
 
+    /** Checkpoints the new log start offset before the log uses it, as a node does. */
     private void advanceStart() throws IOException {
         long start = log().view().logStartOffset();
         long end = log().durableEndOffset();
         if (end > start) {
             long next = start + random.nextInt((int) (end - start) / 4 + 1);
-            model.start(next);
+            Objects.requireNonNull(directory)
+                    .raiseLogStarts(List.of(new LogStartUpdate(PARTITION, next, log().truncationCount())));
+            durableStart = next;
             log().advanceLogStart(next);
         }
     }
