@@ -75,7 +75,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         private long sent;
 
         History(long seed, ModelBug bug) {
-            world = new SimWorld(seed, Durability.FSYNC, Map.of("replica.lag.time.max.ms", "4000"));
+            world = new SimWorld(seed, Durability.FSYNC, Map.of("replica.lag.time.max.ms", "4000", "producer.id.expiration.ms", "1"));
             cluster = new SimCluster(world, 3);
             random = world.chanceOf("transfers");
             cluster.createTopic(2);
@@ -112,6 +112,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
                     origin.outbox.commit(List.of(origin.produce(sent++)));
                 }
                 services.forEach(SimLedgerService::maybeFail);
+                services.forEach(service -> maybeExpireProducers(service.output));
                 advance(Duration.ofMillis(20));
             }
             faults.end();
@@ -125,6 +126,14 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             }
             world.events.count("transfers", sent);
             return world.events;
+        }
+
+        private void maybeExpireProducers(TopicShape topic) {
+            SimBrokerProcess run = cluster.node(1 + random.nextInt(cluster.nodes.size())).run();
+            Partition replica = run == null ? null : run.replica(topic.id(), random.nextInt(topic.partitions()));
+            if (replica != null && replica.view().status().isOpen()) {
+                OutboxWorkload.expireProducers(replica);
+            }
         }
 
         private void advance(Duration time) {

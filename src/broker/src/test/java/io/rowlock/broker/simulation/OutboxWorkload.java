@@ -139,7 +139,7 @@ final class OutboxWorkload implements Invariant {
         TreeMap<Long, Long> known = seen.get(partition);
         read(view, known.isEmpty() ? 0 : known.lastKey() + 1, known);
         if (!finishing && random.chance(20)) {
-            replica.owner().execute(replica, () -> replica.maintenance().expireProducers());
+            expireProducers(replica);
         }
         if (!finishing && deletesRecords && view.leader() == node.id && random.chance(20)) {
             DeleteRecordsRequest.DeleteRecordsPartition upTo = new DeleteRecordsRequest.DeleteRecordsPartition()
@@ -157,6 +157,11 @@ final class OutboxWorkload implements Invariant {
                     request,
                     any -> world.events.count("DeleteRecords requests"));
         }
+    }
+
+    /** Makes the replica forget its idle producers, so that only the leader's search can recognize a repeated batch. */
+    static void expireProducers(Partition replica) {
+        replica.owner().execute(replica, () -> replica.maintenance().expireProducers());
     }
 
     /** Adds the numeric values of the records below the high watermark, by offset. */
@@ -188,12 +193,12 @@ final class OutboxWorkload implements Invariant {
     public void checkFinalState(TopicInfo topic) {
         Set<Long> delivered = new HashSet<>();
         for (PartitionInfo info : topic.partitions()) {
+            PartitionView leader = Objects.requireNonNull(cluster.view(info.leader(), info.index()));
             TreeMap<Long, Long> log = seen.get(info.index());
-            if (cluster.wasGivenUp(info.index())) {
-                // An unclean election may have dropped what was seen, so only the final log counts.
-                log.clear();
-                read(Objects.requireNonNull(cluster.view(info.leader(), info.index())), 0, log);
-            }
+            // The final log overrides what was seen. Only records that a client deleted count without being in it,
+            // unless an unclean election may have dropped them.
+            log.tailMap(cluster.wasGivenUp(info.index()) ? 0 : leader.openLog().startOffset()).clear();
+            read(leader, 0, log);
             checkLog(info.index(), log.values(), delivered);
         }
         world.events.count("rows delivered", delivered.size());
