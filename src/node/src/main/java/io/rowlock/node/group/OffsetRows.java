@@ -64,6 +64,9 @@ final class OffsetRows {
      * Skips locked rows, which are being committed and so have not expired. The slot's commits wait for this statement,
      * so it deletes at most 10,000 offsets and leaves the rest to the next retention check. It retains an offset
      * with a reset that its position does not include yet.
+     *
+     * <p>It also retains an offset whose partition has a pending one. After an abort, the group would otherwise have no
+     * offset. After a commit, the pending offset could replace one that was accepted later.
      */
     private static final String EXPIRE = SlotRows.OWNED + """
             , expired AS MATERIALIZED (
@@ -85,6 +88,9 @@ final class OffsetRows {
                       SELECT FROM rowlock.consumer_position AS p
                       WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index)
                         AND p.ordinary_reset_at < o.reset_at)
+                  AND NOT EXISTS (
+                      SELECT FROM rowlock.pending_offset AS p
+                      WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index))
                 LIMIT 10000
                 FOR UPDATE OF o SKIP LOCKED
             )

@@ -356,7 +356,9 @@ public final class InMemoryGroupStore implements GroupStore {
                     continue;
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
-                ofGroup.values().removeIf(stored -> hasExpired(group, stored, retention));
+                ofGroup.entrySet()
+                        .removeIf(each ->
+                                hasExpired(group, each.getValue(), retention) && !transactions.hasPending(each.getKey()));
                 if (ofGroup.isEmpty()
                         && group.snapshot().isEmpty()
                         && group.snapshot().type() != GroupType.SHARE

@@ -181,6 +181,10 @@ final class InMemoryTransactionStore implements TransactionStore {
         }
     }
 
+    boolean hasPending(OffsetKey key) {
+        return pending.containsKey(key) && groups.hasTopic(key.topicId());
+    }
+
     void deletePending(Predicate<OffsetKey> which) {
         pending.keySet().removeIf(which);
     }

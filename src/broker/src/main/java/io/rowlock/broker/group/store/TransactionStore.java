@@ -36,8 +36,8 @@ public interface TransactionStore {
 
     /**
      * Persists pending offsets, if their transaction is ongoing with that producer id, epoch and number. They prevent
-     * the expiry of their group, and are deleted with their group, topic or committed offset. An unknown group is
-     * created.
+     * the expiry of their group and of their partition's committed offset. They are deleted with their group, topic or
+     * committed offset. An unknown group is created.
      *
      * @param held the slots of the groups, not those of the transactional ids
      */
