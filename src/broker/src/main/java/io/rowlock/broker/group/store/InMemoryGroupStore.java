@@ -61,7 +61,7 @@ public final class InMemoryGroupStore implements GroupStore {
     public InMemoryGroupStore(InMemoryMetadataStore metadata, Clock clock) {
         this.metadata = metadata;
         this.clock = clock;
-        this.transactions = new InMemoryTransactionStore(this, metadata);
+        this.transactions = new InMemoryTransactionStore(this, metadata, clock);
     }
 
     /** Copies this store and its metadata store. Running the result restores both. */
@@ -97,7 +97,8 @@ public final class InMemoryGroupStore implements GroupStore {
         long floor = metadata.producerIdFloor();
         if (floor > producerIdFloor) {
             lastEpoch += RollbackCheck.MARGIN;
-            slots.replaceAll((number, slot) -> new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch)));
+            Slot free = new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch));
+            GroupSlots.all(slotCount).forEach(number -> slots.put(number, free));
             transactions.onTimelineStarted();
         }
         producerIdFloor = floor;
@@ -275,7 +276,12 @@ public final class InMemoryGroupStore implements GroupStore {
     }
 
     /** Returns false if there is no such topic. */
-    boolean storeOffset(OffsetCommit commit) {
+    private boolean storeOffset(OffsetCommit commit) {
+        return storeOffset(commit, clock.monotonicNanos());
+    }
+
+    /** @param acceptedAtNanos the start of the offset's retention */
+    boolean storeOffset(OffsetCommit commit, long acceptedAtNanos) {
         OffsetKey key = commit.key();
         createIfAbsent(key.groupId());
         if (!hasTopic(key.topicId())) {
@@ -284,7 +290,7 @@ public final class InMemoryGroupStore implements GroupStore {
         CommittedOffset offset = new CommittedOffset(
                 key.topicId(), key.partition(), commit.offset(), commit.leaderEpoch(), commit.metadata());
         offsets.computeIfAbsent(key.groupId(), id -> new HashMap<>())
-                .put(key, new StoredOffset(offset, clock.monotonicNanos(), commit.retention()));
+                .put(key, new StoredOffset(offset, acceptedAtNanos, commit.retention()));
         return true;
     }
 

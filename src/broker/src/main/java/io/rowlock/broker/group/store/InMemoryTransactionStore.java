@@ -2,6 +2,7 @@ package io.rowlock.broker.group.store;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.WriteMark;
+import io.rowlock.ports.Clock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,18 +18,26 @@ import java.util.stream.Stream;
 /** The transactions of an {@link InMemoryGroupStore}, whose lock guards them. */
 final class InMemoryTransactionStore implements TransactionStore {
 
+    private record Accepted(PendingOffset offset, long atNanos) {
+        Accepted supersede() {
+            return new Accepted(offset.supersede(), atNanos);
+        }
+    }
+
     private final InMemoryGroupStore groups;
     private final InMemoryMetadataStore metadata;
+    private final Clock clock;
     private final Map<String, TransactionSnapshot> transactions = new TreeMap<>();
     /** Each list is in the order of acceptance, and is not empty. */
-    private final Map<OffsetKey, List<PendingOffset>> pending = new LinkedHashMap<>();
+    private final Map<OffsetKey, List<Accepted>> pending = new LinkedHashMap<>();
 
     /** The epoch of each unfinished V2 commit of an earlier timeline, by producer id. */
     private final Map<Long, Integer> restoredCommits = new HashMap<>();
 
-    InMemoryTransactionStore(InMemoryGroupStore groups, InMemoryMetadataStore metadata) {
+    InMemoryTransactionStore(InMemoryGroupStore groups, InMemoryMetadataStore metadata, Clock clock) {
         this.metadata = metadata;
         this.groups = groups;
+        this.clock = clock;
     }
 
     @Override
@@ -83,13 +92,16 @@ final class InMemoryTransactionStore implements TransactionStore {
         }
     }
 
-    private void resolve(List<PendingOffset> ofKey, TransactionSnapshot decided) {
+    private void resolve(List<Accepted> ofKey, TransactionSnapshot decided) {
         for (int i = 0; i < ofKey.size(); i++) {
-            if (ofKey.get(i).producerId() == decided.markerProducerId()) {
-                PendingOffset offset = ofKey.remove(i);
-                if (decided.state().isCommit() && !offset.superseded()) {
-                    groups.storeOffset(offset.commit());
-                    ofKey.subList(0, i).replaceAll(PendingOffset::supersede);
+            PendingOffset offset = ofKey.get(i).offset();
+            if (offset.producerId() == decided.markerProducerId()) {
+                long acceptedAtNanos = ofKey.remove(i).atNanos();
+                if (decided.state().isCommit()
+                        && !offset.superseded()
+                        && groups.hasTopic(offset.commit().key().topicId())) {
+                    groups.storeOffset(offset.commit(), acceptedAtNanos);
+                    ofKey.subList(0, i).replaceAll(Accepted::supersede);
                 }
                 return;
             }
@@ -146,9 +158,9 @@ final class InMemoryTransactionStore implements TransactionStore {
         if (!groups.hasTopic(key.topicId())) {
             return false;
         }
-        List<PendingOffset> ofKey = pending.computeIfAbsent(key, absent -> new ArrayList<>());
-        ofKey.removeIf(earlier -> earlier.producerId() == offset.producerId());
-        ofKey.add(offset);
+        List<Accepted> ofKey = pending.computeIfAbsent(key, absent -> new ArrayList<>());
+        ofKey.removeIf(earlier -> earlier.offset().producerId() == offset.producerId());
+        ofKey.add(new Accepted(offset, clock.monotonicNanos()));
         return true;
     }
 
@@ -175,9 +187,9 @@ final class InMemoryTransactionStore implements TransactionStore {
 
     /** Records a commit outside of any transaction. */
     void onCommitted(OffsetKey key) {
-        List<PendingOffset> ofKey = pending.get(key);
+        List<Accepted> ofKey = pending.get(key);
         if (ofKey != null) {
-            ofKey.replaceAll(PendingOffset::supersede);
+            ofKey.replaceAll(Accepted::supersede);
         }
     }
 
@@ -193,6 +205,7 @@ final class InMemoryTransactionStore implements TransactionStore {
     Stream<PendingOffset> pending() {
         return pending.values().stream()
                 .flatMap(List::stream)
+                .map(Accepted::offset)
                 .filter(offset -> groups.hasTopic(offset.commit().key().topicId()));
     }
 
