@@ -4,6 +4,7 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.group.store.GroupStoreContract;
@@ -13,6 +14,7 @@ import io.rowlock.node.metadata.TestDatabase;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Runs the {@code GroupStore} contract tests against PostgreSQL. */
@@ -55,6 +57,17 @@ class PostgresGroupStoreTest implements GroupStoreContract {
     @Override
     public GroupStore secondGroups() {
         return second;
+    }
+
+    @Override
+    public MetadataStore seenBy(LastSeenMetadata node) {
+        metadata.detectRollbacks(node);
+        return metadata;
+    }
+
+    @AfterEach
+    void forgetTheNode() {
+        metadata.detectRollbacks(LastSeenMetadata.NONE);
     }
 
     @Override

@@ -76,13 +76,14 @@ public final class TestDatabase {
         age(dataSource, time, "UPDATE rowlock.silence SET said_at = said_at - ?");
     }
 
-    /** As if that much time had passed since groups changed and offsets were committed. */
+    /** As if that much time had passed since groups changed and offsets were committed or accepted. */
     public static void ageGroups(DataSource dataSource, Duration time) {
         age(dataSource, time, "UPDATE rowlock.consumer_group SET phase_since = phase_since - ?");
         age(
                 dataSource,
                 time,
                 "UPDATE rowlock.committed_offset SET committed_at = committed_at - ?, expires_at = expires_at - ?");
+        age(dataSource, time, "UPDATE rowlock.pending_offset SET accepted_at = accepted_at - ?");
     }
 
     private static void age(DataSource dataSource, Duration time, String update) {

@@ -1,11 +1,16 @@
 package io.rowlock.broker.group.store;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -36,12 +41,27 @@ public interface GroupStoreFixture {
     /** Another access to the same cluster, as a second node would have it. */
     GroupStore secondGroups();
 
+    /** The metadata store for a node that detects restores. */
+    MetadataStore seenBy(LastSeenMetadata node);
+
     /** Lets that much time pass for leases, groups and offsets, without waiting for it. */
     void elapse(Duration time);
 
     /** Returns the slots that the committer had lost. */
     static Set<Integer> lost(CompletionStage<GroupStore.CommitResult> commit) {
         return Wait.result(commit).lostSlots();
+    }
+
+    /** Polls the metadata, and returns the {@link ProducerIdFloor}. */
+    static long floor(MetadataStore node) {
+        return ProducerIdFloor.of(MetadataImage.EMPTY.apply(Wait.result(node.changesSince(0))));
+    }
+
+    /** Lets a node that detects restores see a transaction write that the store lacks, which starts a timeline. */
+    static void startTimeline(MetadataStore node) {
+        long floor = floor(node);
+        node.seenMarks().add(new WriteMark(new UUID(0, 0), floor, 1));
+        assertThat(floor(node)).as("the floor of producer ids").isGreaterThan(floor);
     }
 
     /** Registers a node and returns its broker epoch. */

@@ -3,6 +3,7 @@ package io.rowlock.broker.group.store;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import java.time.Duration;
 
@@ -25,6 +26,11 @@ class InMemoryGroupStoreTest implements GroupStoreContract {
     @Override
     public GroupStore secondGroups() {
         return groups;
+    }
+
+    @Override
+    public MetadataStore seenBy(LastSeenMetadata node) {
+        return metadata.seenBy(node);
     }
 
     @Override

@@ -12,6 +12,7 @@ import static io.rowlock.broker.group.store.GroupStoreFixture.slots;
 import static io.rowlock.broker.group.store.GroupStoreFixture.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.store.LastSeenInMemory;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.testkit.wait.Wait;
 import java.util.HashMap;
@@ -60,6 +61,14 @@ public interface SlotContract extends GroupStoreFixture {
         assertThat(Wait.result(groups().loadGroups(Set.of(GroupSlots.of("new", 1_024)))))
                 .extracting(StoredGroup::groupId)
                 .containsExactly("new");
+    }
+
+    @Test
+    default void aNewTimelineRaisesTheEpochsOfSlotsThatWereNeverTaken() {
+        List<SlotHolder> before = Wait.result(groups().slotHolders());
+        GroupStoreFixture.startTimeline(seenBy(new LastSeenInMemory()));
+        assertThat(Wait.result(groups().slotHolders()))
+                .zipSatisfy(before, (now, earlier) -> assertThat(now.epoch()).isGreaterThan(earlier.epoch()));
     }
 
     @Test

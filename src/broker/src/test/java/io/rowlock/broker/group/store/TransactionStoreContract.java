@@ -1,17 +1,15 @@
 package io.rowlock.broker.group.store;
 
+import static io.rowlock.broker.group.store.GroupStoreFixture.floor;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.LastSeenInMemory;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
-import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.RegistrationResult;
-import io.rowlock.broker.cluster.store.SeenMarks;
-import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.broker.cluster.store.WriteMark;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -19,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -233,7 +230,7 @@ public abstract class TransactionStoreContract {
                         "v2", 0, bumped, 5, TransactionState.PREPARE_COMMIT, 1, true, Set.of(), 0, 0)),
                 MARK,
                 0));
-        MetadataStore node = seenBy(new Seen());
+        MetadataStore node = seenBy(new LastSeenInMemory());
         node.seenMarks().add(MARK);
         // The first poll gives the node a position.
         assertThat(List.of(floor(node), floor(node))).containsOnly(0L);
@@ -254,40 +251,5 @@ public abstract class TransactionStoreContract {
     private RestoredTransaction restored(long producerId, int epoch) {
         return new RestoredTransaction(
                 producerId, (short) epoch, new PartitionId(topic, 0), epoch, RestoredTransaction.Outcome.ABORTED);
-    }
-
-    private static long floor(MetadataStore node) {
-        return ProducerIdFloor.of(MetadataImage.EMPTY.apply(Wait.result(node.changesSince(0))));
-    }
-
-    /** A node without an image. */
-    private static final class Seen implements LastSeenMetadata {
-        private final SeenMarks marks = new SeenMarks();
-        private volatile @Nullable TimelinePosition latest;
-
-        @Override
-        public @Nullable TimelinePosition latest() {
-            return latest;
-        }
-
-        @Override
-        public void advanceTo(TimelinePosition position) {
-            latest = position;
-        }
-
-        @Override
-        public MetadataImage image() {
-            return MetadataImage.EMPTY;
-        }
-
-        @Override
-        public Set<Integer> nodes() {
-            return Set.of();
-        }
-
-        @Override
-        public SeenMarks marks() {
-            return marks;
-        }
     }
 }
