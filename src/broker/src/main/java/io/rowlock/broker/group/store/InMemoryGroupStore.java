@@ -363,8 +363,8 @@ public final class InMemoryGroupStore implements GroupStore {
                 }
                 Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
                 ofGroup.entrySet()
-                        .removeIf(each ->
-                                hasExpired(group, each.getValue(), retention) && !transactions.hasPending(each.getKey()));
+                        .removeIf(each -> hasExpired(group, each.getValue(), retention)
+                                && !transactions.hasPending(each.getKey()));
                 if (ofGroup.isEmpty()
                         && group.snapshot().isEmpty()
                         && group.snapshot().type() != GroupType.SHARE

@@ -48,13 +48,21 @@ final class ClusterCalls {
 
     /** Returns a topic's id. Sometimes the topic does not exist. */
     UUID topic() {
-        return choices.oneIn(12) ? choices.any(deletedTopics) : Objects.requireNonNull(topics.get(choices.skewed(TOPIC_NAMES)));
+        return choices.oneIn(12)
+                ? choices.any(deletedTopics)
+                : Objects.requireNonNull(topics.get(choices.skewed(TOPIC_NAMES)));
     }
 
     void register(int node) {
         NodeRegistration registration = new NodeRegistration(node, new UUID(1, node), null, Map.of(), LEASE);
-        stores.write("register node " + node, store -> store.brokerEpochs()
-                        .alias(node, ((Registered) Wait.result(store.metadata().register(registration))).brokerEpoch()))
+        stores.write(
+                        "register node " + node,
+                        store -> store.brokerEpochs()
+                                .alias(
+                                        node,
+                                        ((Registered) Wait.result(
+                                                        store.metadata().register(registration)))
+                                                .brokerEpoch()))
                 .ifPresent(alias -> brokerEpochs.put(node, alias));
     }
 
@@ -63,11 +71,14 @@ final class ClusterCalls {
         ToLongFunction<ComparedStore> epoch = store -> store.brokerEpochs().epoch(node, brokerEpoch(node));
         switch (choices.below(3)) {
             case 0 -> register(node);
-            case 1 -> stores.run(
-                    "stop node " + node, store -> Wait.result(store.metadata().releaseLease(node, epoch.applyAsLong(store))));
-            default -> stores.write(
-                    "renew the lease of node " + node,
-                    store -> Wait.result(store.metadata().renewLease(node, epoch.applyAsLong(store), LEASE)));
+            case 1 ->
+                stores.run(
+                        "stop node " + node,
+                        store -> Wait.result(store.metadata().releaseLease(node, epoch.applyAsLong(store))));
+            default ->
+                stores.write(
+                        "renew the lease of node " + node,
+                        store -> Wait.result(store.metadata().renewLease(node, epoch.applyAsLong(store), LEASE)));
         }
     }
 
@@ -76,7 +87,8 @@ final class ClusterCalls {
         String name = choices.any(TOPIC_NAMES);
         UUID id = Objects.requireNonNull(topics.get(name));
         stores.countIf(
-                stores.contents().pending().stream().anyMatch(each -> each.commit().key().topicId().equals(id)),
+                stores.contents().pending().stream()
+                        .anyMatch(each -> each.commit().key().topicId().equals(id)),
                 "topic deleted with pending offsets");
         stores.run("delete topic " + id, store -> Wait.result(store.metadata().deleteTopics(List.of(id))));
         deletedTopics.add(id);
@@ -86,7 +98,9 @@ final class ClusterCalls {
     private void createTopic(String name) {
         UUID id = new UUID(1, ++lastTopic);
         NewTopic topic = new NewTopic(id, name, false, List.of(List.of(1), List.of(1)), Map.of());
-        stores.write("create topic " + name + " as " + id, store -> Wait.result(store.metadata().createTopics(List.of(topic))));
+        stores.write(
+                "create topic " + name + " as " + id,
+                store -> Wait.result(store.metadata().createTopics(List.of(topic))));
         topics.put(name, id);
     }
 
@@ -96,7 +110,9 @@ final class ClusterCalls {
     }
 
     void startTimeline() {
-        stores.run("start a timeline", store -> GroupStoreFixture.startTimeline(store.seenBy().apply(new LastSeenInMemory())));
+        stores.run(
+                "start a timeline",
+                store -> GroupStoreFixture.startTimeline(store.seenBy().apply(new LastSeenInMemory())));
         stores.count("timeline started");
     }
 }

@@ -64,8 +64,11 @@ record ComparedStore(
 
     Map<Integer, SlotGrant> grants(CompletionStage<Map<Integer, SlotGrant>> call) {
         Map<Integer, SlotGrant> aliased = new TreeMap<>();
-        Wait.result(call).forEach((slot, grant) -> aliased.put(
-                slot, new SlotGrant(slotEpochs.aliasOfRising(slot, grant.epoch()), slotEpochs.alias(slot, grant.since()))));
+        Wait.result(call)
+                .forEach((slot, grant) -> aliased.put(
+                        slot,
+                        new SlotGrant(
+                                slotEpochs.aliasOfRising(slot, grant.epoch()), slotEpochs.alias(slot, grant.since()))));
         return aliased;
     }
 
@@ -75,11 +78,13 @@ record ComparedStore(
         Map<Integer, SlotHolder> aliased = new TreeMap<>();
         for (SlotHolder holder : holders) {
             int slot = GroupSlots.first(holders.size()) + aliased.size();
-            aliased.put(slot, new SlotHolder(
-                    holder.nodeId(),
-                    brokerEpochs.alias(holder.nodeId(), holder.brokerEpoch()),
-                    slotEpochs.aliasOfRising(slot, holder.epoch()),
-                    holder.leaseExpired()));
+            aliased.put(
+                    slot,
+                    new SlotHolder(
+                            holder.nodeId(),
+                            brokerEpochs.alias(holder.nodeId(), holder.brokerEpoch()),
+                            slotEpochs.aliasOfRising(slot, holder.epoch()),
+                            holder.leaseExpired()));
         }
         return aliased;
     }
@@ -105,7 +110,8 @@ record ComparedStore(
             offsets.get(i).forEach(offset -> state.add(Map.entry(id, offset)));
         }
         // The equality of snapshots ignores the order of their partitions.
-        Wait.result(transactions().load(slots)).forEach(each -> state.add(Map.entry(each, List.copyOf(each.partitions()))));
+        Wait.result(transactions().load(slots))
+                .forEach(each -> state.add(Map.entry(each, List.copyOf(each.partitions()))));
         state.addAll(sharePartitions(shares().readGroups(Set.copyOf(Choices.IDS))));
         return state;
     }

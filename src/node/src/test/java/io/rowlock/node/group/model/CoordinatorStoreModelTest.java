@@ -38,38 +38,38 @@ class CoordinatorStoreModelTest {
 
     /** The minimum count of each event in {@link #DEFAULT_HISTORIES} histories. A longer run needs proportionally more. */
     private static final Map<String, Integer> MINIMUM_COUNTS = Map.ofEntries(
-Map.entry("claim continued a hold", 6),
-Map.entry("claim got no slot", 10),
-Map.entry("claim got slots", 20),
-Map.entry("commit found after a restore", 1),
-Map.entry("commit of a single offset", 5),
-Map.entry("commit to a missing topic", 5),
-Map.entry("decision met another producer's offset", 7),
-Map.entry("expiry met a committed and a pending offset", 20),
-Map.entry("group deleted with pending offsets", 2),
-Map.entry("group expired", 10),
-Map.entry("group written in part", 4),
-Map.entry("invalid call rejected", 3),
-Map.entry("offset expired", 10),
-Map.entry("pending offset aborted", 7),
-Map.entry("pending offset committed", 25),
-Map.entry("pending offset deleted", 2),
-Map.entry("pending offset for a missing topic", 8),
-Map.entry("pending offset rejected", 15),
-Map.entry("pending offset superseded", 5),
-Map.entry("share takeover fenced", 1),
-Map.entry("share write FENCED", 15),
-Map.entry("share write WRITTEN", 8),
-Map.entry("share-partition deleted", 1),
-Map.entry("share-partition taken over", 7),
-Map.entry("slots released", 3),
-Map.entry("slots split", 1),
-Map.entry("timeline started", 1),
-Map.entry("topic deleted with pending offsets", 2),
-Map.entry("transactional id deleted", 3),
-Map.entry("write after a lost write", 4),
-Map.entry("write lost all slots", 25),
-Map.entry("write lost some slots", 3));
+            Map.entry("claim continued a hold", 6),
+            Map.entry("claim got no slot", 10),
+            Map.entry("claim got slots", 20),
+            Map.entry("commit found after a restore", 1),
+            Map.entry("commit of a single offset", 5),
+            Map.entry("commit to a missing topic", 5),
+            Map.entry("decision met another producer's offset", 7),
+            Map.entry("expiry met a committed and a pending offset", 20),
+            Map.entry("group deleted with pending offsets", 2),
+            Map.entry("group expired", 10),
+            Map.entry("group written in part", 4),
+            Map.entry("invalid call rejected", 3),
+            Map.entry("offset expired", 10),
+            Map.entry("pending offset aborted", 7),
+            Map.entry("pending offset committed", 25),
+            Map.entry("pending offset deleted", 2),
+            Map.entry("pending offset for a missing topic", 8),
+            Map.entry("pending offset rejected", 15),
+            Map.entry("pending offset superseded", 5),
+            Map.entry("share takeover fenced", 1),
+            Map.entry("share write FENCED", 15),
+            Map.entry("share write WRITTEN", 8),
+            Map.entry("share-partition deleted", 1),
+            Map.entry("share-partition taken over", 7),
+            Map.entry("slots released", 3),
+            Map.entry("slots split", 1),
+            Map.entry("timeline started", 1),
+            Map.entry("topic deleted with pending offsets", 2),
+            Map.entry("transactional id deleted", 3),
+            Map.entry("write after a lost write", 4),
+            Map.entry("write lost all slots", 25),
+            Map.entry("write lost some slots", 3));
 
     private final AgroalDataSource dataSource;
     private final PostgresMetadataStore metadata;
@@ -103,17 +103,19 @@ Map.entry("write lost some slots", 3));
         }
         if (!failures.isEmpty()) {
             throw new AssertionError(
-                    "The stores differ with the seeds " + failures.keySet(), failures.values().iterator().next());
+                    "The stores differ with the seeds " + failures.keySet(),
+                    failures.values().iterator().next());
         }
-        System.getLogger(getClass().getName()).log(System.Logger.Level.INFO, "Compared {0} histories: {1}", histories, events);
+        System.getLogger(getClass().getName())
+                .log(System.Logger.Level.INFO, "Compared {0} histories: {1}", histories, events);
         MINIMUM_COUNTS.forEach((event, minimum) -> assertThat(events.getOrDefault(event, 0))
                 .as(event)
                 .isGreaterThanOrEqualTo(minimum * (histories / DEFAULT_HISTORIES)));
     }
 
     private static String describe(long seed, Throwable failure, StorePair stores) {
-        String text = "-Drowlock.coordinator.histories=1 -Drowlock.coordinator.seed=" + seed + "\n" + failure.getMessage()
-                + "\nHistory:\n" + stores.history();
+        String text = "-Drowlock.coordinator.histories=1 -Drowlock.coordinator.seed=" + seed + "\n"
+                + failure.getMessage() + "\nHistory:\n" + stores.history();
         return text.replace("\0", "\\0");
     }
 

@@ -48,7 +48,9 @@ final class GroupCalls {
         Set<String> ids = choices.distinct(3, () -> choices.any(Choices.IDS));
         List<GroupWrite> writes = ids.stream().map(this::nextWrite).toList();
         boolean written = stores.writeHolding(
-                slots.held(ids), "writeGroups " + writes, (store, held) -> store.groups().writeGroups(held, writes));
+                slots.held(ids),
+                "writeGroups " + writes,
+                (store, held) -> store.groups().writeGroups(held, writes));
         stores.countIf(
                 written && writes.stream().anyMatch(write -> write instanceof EpochGroupWrite each && !each.complete()),
                 "group written in part");
@@ -57,13 +59,18 @@ final class GroupCalls {
     void delete() {
         Set<String> ids = choices.distinct(2, () -> choices.any(Choices.IDS));
         int pending = stores.contents().pending().size();
-        stores.writeHolding(slots.held(ids), "deleteGroups " + ids, (store, held) -> store.groups().deleteGroups(held, ids));
+        stores.writeHolding(
+                slots.held(ids),
+                "deleteGroups " + ids,
+                (store, held) -> store.groups().deleteGroups(held, ids));
         stores.countIf(stores.contents().pending().size() < pending, "group deleted with pending offsets");
     }
 
     void load() {
         Set<Integer> wanted = slots.someSlots();
-        stores.read("loadGroups " + wanted, store -> StorePair.unordered(Wait.result(store.groups().loadGroups(wanted))));
+        stores.read(
+                "loadGroups " + wanted,
+                store -> StorePair.unordered(Wait.result(store.groups().loadGroups(wanted))));
     }
 
     private GroupWrite nextWrite(String id) {
@@ -73,7 +80,8 @@ final class GroupCalls {
     }
 
     private @Nullable StoredGroup stored(String id) {
-        Set<Integer> slot = Choices.slotsOf(List.of(id), stores.memory().holders().size());
+        Set<Integer> slot =
+                Choices.slotsOf(List.of(id), stores.memory().holders().size());
         return Wait.result(stores.memory().groups().loadGroups(slot)).stream()
                 .filter(group -> group.groupId().equals(id))
                 .findAny()

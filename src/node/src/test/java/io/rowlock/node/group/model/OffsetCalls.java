@@ -33,13 +33,15 @@ final class OffsetCalls {
     /** Returns a commit whose offset no other one has. A later commit may have a lower offset. */
     OffsetCommit nextCommit(String groupId, @Nullable Duration retention) {
         long offset = ++lastOffset * (choices.oneIn(3) ? -1 : 1);
-        return new OffsetCommit(key(groupId), offset, choices.below(3) - 1, choices.text(), retention, choices.oneIn(2));
+        return new OffsetCommit(
+                key(groupId), offset, choices.below(3) - 1, choices.text(), retention, choices.oneIn(2));
     }
 
     void commit() {
-        List<OffsetCommit> commits = choices.some(3, () -> nextCommit(choices.id(), choices.oneIn(4) ? ownRetention() : null));
-        Map<Integer, Long> held =
-                slots.held(commits.stream().map(commit -> commit.key().groupId()).toList());
+        List<OffsetCommit> commits =
+                choices.some(3, () -> nextCommit(choices.id(), choices.oneIn(4) ? ownRetention() : null));
+        Map<Integer, Long> held = slots.held(
+                commits.stream().map(commit -> commit.key().groupId()).toList());
         stores.write(
                         "commitOffsets " + commits + " holding " + held,
                         store -> Wait.result(store.groups().commitOffsets(store.epochs(held), commits)))
@@ -52,13 +54,15 @@ final class OffsetCalls {
 
     void fetch() {
         List<CommittedOffsetQuery> queries = choices.some(3, () -> {
-            CommittedOffsetQuery query =
-                    new CommittedOffsetQuery(choices.id(), choices.oneIn(3) ? null : choices.distinct(2, cluster::topic));
+            CommittedOffsetQuery query = new CommittedOffsetQuery(
+                    choices.id(), choices.oneIn(3) ? null : choices.distinct(2, cluster::topic));
             return choices.oneIn(2) ? query.includingPending() : query;
         });
-        stores.read("fetchOffsets " + queries, store -> Wait.result(store.groups().fetchOffsets(queries)).stream()
-                .map(StorePair::unordered)
-                .toList());
+        stores.read(
+                "fetchOffsets " + queries,
+                store -> Wait.result(store.groups().fetchOffsets(queries)).stream()
+                        .map(StorePair::unordered)
+                        .toList());
     }
 
     void delete() {
@@ -79,11 +83,13 @@ final class OffsetCalls {
                         "expireOffsets after " + retention + " holding " + held,
                         store -> Wait.result(store.groups().expireOffsets(store.epochs(held), retention)))
                 .orElseThrow();
-        Set<OffsetKey> committed = before.offsets().stream().map(OffsetCommit::key).collect(Collectors.toSet());
+        Set<OffsetKey> committed =
+                before.offsets().stream().map(OffsetCommit::key).collect(Collectors.toSet());
         stores.countIf(!deleted.isEmpty(), "group expired");
         stores.countIf(stores.contents().offsets().size() < committed.size(), "offset expired");
         stores.countIf(
-                before.pending().stream().anyMatch(each -> committed.contains(each.commit().key())),
+                before.pending().stream()
+                        .anyMatch(each -> committed.contains(each.commit().key())),
                 "expiry met a committed and a pending offset");
     }
 

@@ -36,12 +36,18 @@ final class ShareCalls {
     void initializeOrReset() {
         Map<SharePartitionKey, Long> offsets = new LinkedHashMap<>();
         choices.some(4, this::key).forEach(key -> offsets.put(key, choices.below(100) - 1L));
-        Map<Integer, Long> aliases =
-                slots.held(offsets.keySet().stream().map(SharePartitionKey::groupId).toList());
+        Map<Integer, Long> aliases = slots.held(
+                offsets.keySet().stream().map(SharePartitionKey::groupId).toList());
         if (choices.oneIn(3)) {
-            stores.writeHolding(aliases, "setStartOffsets " + offsets, (store, held) -> store.shares().setStartOffsets(held, offsets));
+            stores.writeHolding(
+                    aliases,
+                    "setStartOffsets " + offsets,
+                    (store, held) -> store.shares().setStartOffsets(held, offsets));
         } else {
-            stores.writeHolding(aliases, "initialize " + offsets, (store, held) -> store.shares().initialize(held, offsets));
+            stores.writeHolding(
+                    aliases,
+                    "initialize " + offsets,
+                    (store, held) -> store.shares().initialize(held, offsets));
         }
     }
 
@@ -57,7 +63,9 @@ final class ShareCalls {
         } else {
             Set<String> ids = choices.distinct(2, choices::id);
             stores.writeHolding(
-                    slots.held(ids), "deleteGroups of shares " + ids, (store, held) -> store.shares().deleteGroups(held, ids));
+                    slots.held(ids),
+                    "deleteGroups of shares " + ids,
+                    (store, held) -> store.shares().deleteGroups(held, ids));
         }
         stores.countIf(all().size() < before, "share-partition deleted");
     }
@@ -66,7 +74,9 @@ final class ShareCalls {
         Map<SharePartitionKey, Integer> epochs = new LinkedHashMap<>();
         choices.some(4, this::key).forEach(key -> epochs.put(key, choices.below(LEADER_EPOCHS)));
         Map<Stored, Long> found = stores.write(
-                        "takeOver " + epochs, store -> StorePair.unordered(store.sharePartitions(store.shares().takeOver(epochs))))
+                        "takeOver " + epochs,
+                        store -> StorePair.unordered(
+                                store.sharePartitions(store.shares().takeOver(epochs))))
                 .orElseThrow();
         for (Stored each : found.keySet()) {
             boolean fenced = each.leaderEpoch() > epochs.getOrDefault(each.key(), -1);
@@ -77,17 +87,23 @@ final class ShareCalls {
     void write() {
         List<Stored> existing = all();
         Map<SharePartitionKey, Write> writes = new LinkedHashMap<>();
-        for (Stored target : choices.some(3, () -> existing.isEmpty() || choices.oneIn(8) ? guess() : choices.skewed(existing))) {
-            writes.put(target.key(), new Write(
+        for (Stored target :
+                choices.some(3, () -> existing.isEmpty() || choices.oneIn(8) ? guess() : choices.skewed(existing))) {
+            writes.put(
                     target.key(),
-                    target.leaderEpoch() - (choices.oneIn(8) ? 1 : 0),
-                    target.stateEpoch() - (choices.oneIn(8) ? 1 : 0),
-                    choices.below(4),
-                    state()));
+                    new Write(
+                            target.key(),
+                            target.leaderEpoch() - (choices.oneIn(8) ? 1 : 0),
+                            target.stateEpoch() - (choices.oneIn(8) ? 1 : 0),
+                            choices.below(4),
+                            state()));
         }
-        stores.write("write " + writes.values(), store -> Wait.result(store.shares().write(writes.values().stream()
-                        .map(each -> withEpochOf(store, each))
-                        .toList())))
+        stores.write(
+                        "write " + writes.values(),
+                        store -> Wait.result(store.shares()
+                                .write(writes.values().stream()
+                                        .map(each -> withEpochOf(store, each))
+                                        .toList())))
                 .orElseThrow()
                 .forEach(outcome -> stores.count("share write " + outcome));
     }
@@ -95,8 +111,14 @@ final class ShareCalls {
     void read() {
         Set<SharePartitionKey> keys = choices.distinct(4, this::key);
         Set<String> ids = choices.distinct(2, choices::id);
-        stores.read("read " + keys, store -> StorePair.unordered(store.sharePartitions(store.shares().read(keys))));
-        stores.read("readGroups " + ids, store -> StorePair.unordered(store.sharePartitions(store.shares().readGroups(ids))));
+        stores.read(
+                "read " + keys,
+                store ->
+                        StorePair.unordered(store.sharePartitions(store.shares().read(keys))));
+        stores.read(
+                "readGroups " + ids,
+                store ->
+                        StorePair.unordered(store.sharePartitions(store.shares().readGroups(ids))));
     }
 
     private static Write withEpochOf(ComparedStore store, Write write) {

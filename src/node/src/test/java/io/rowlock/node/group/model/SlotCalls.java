@@ -50,7 +50,9 @@ final class SlotCalls {
 
     /** Returns some of the slots that the ids have now. */
     Set<Integer> someSlots() {
-        return Choices.slotsOf(choices.some(3, () -> choices.any(Choices.IDS)), stores.memory().holders().size());
+        return Choices.slotsOf(
+                choices.some(3, () -> choices.any(Choices.IDS)),
+                stores.memory().holders().size());
     }
 
     /** Whether a write under the latest grants would lose a slot. */
@@ -102,15 +104,19 @@ final class SlotCalls {
 
     private boolean take(int node, long brokerEpoch, Map<Integer, Long> seen) {
         boolean waitForLocks = choices.oneIn(2);
-        return claim("takeSlots " + seen + " by node " + node + " at " + brokerEpoch, store -> store.groups()
-                .takeSlots(node, store.brokerEpochs().epoch(node, brokerEpoch), store.epochs(seen), waitForLocks));
+        return claim(
+                "takeSlots " + seen + " by node " + node + " at " + brokerEpoch,
+                store -> store.groups()
+                        .takeSlots(
+                                node, store.brokerEpochs().epoch(node, brokerEpoch), store.epochs(seen), waitForLocks));
     }
 
     private boolean claim(String description, Function<ComparedStore, CompletionStage<Map<Integer, SlotGrant>>> call) {
-        Map<Integer, SlotGrant> granted =
-                stores.write(description, store -> store.grants(call.apply(store))).orElseThrow();
+        Map<Integer, SlotGrant> granted = stores.write(description, store -> store.grants(call.apply(store)))
+                .orElseThrow();
         stores.count(granted.isEmpty() ? "claim got no slot" : "claim got slots");
-        stores.countIf(granted.values().stream().anyMatch(grant -> grant.since() != grant.epoch()), "claim continued a hold");
+        stores.countIf(
+                granted.values().stream().anyMatch(grant -> grant.since() != grant.epoch()), "claim continued a hold");
         Map<Integer, Long> latest = new TreeMap<>(grants.isEmpty() ? Map.of() : grants.get(0));
         latest.putAll(SlotGrant.epochs(granted));
         latest.keySet().retainAll(usedSlots(stores.memory().holders()));
@@ -139,7 +145,8 @@ final class SlotCalls {
 
     private static Map<Integer, Long> epochs(Map<Integer, SlotHolder> holders, Set<Integer> slots) {
         Map<Integer, Long> epochs = new TreeMap<>();
-        slots.forEach(slot -> epochs.put(slot, Objects.requireNonNull(holders.get(slot)).epoch()));
+        slots.forEach(slot ->
+                epochs.put(slot, Objects.requireNonNull(holders.get(slot)).epoch()));
         return epochs;
     }
 }

@@ -74,8 +74,11 @@ final class TransactionCalls {
                 String outcome = offset.superseded() ? "superseded" : "committed";
                 stores.count("pending offset " + (written.state().isCommit() ? outcome : "aborted"));
                 stores.countIf(
-                        pending.stream().anyMatch(other -> other.producerId() != offset.producerId()
-                                && other.commit().key().equals(offset.commit().key())),
+                        pending.stream()
+                                .anyMatch(other -> other.producerId() != offset.producerId()
+                                        && other.commit()
+                                                .key()
+                                                .equals(offset.commit().key())),
                         "decision met another producer's offset");
             }
         }
@@ -109,11 +112,14 @@ final class TransactionCalls {
     void read() {
         Set<Integer> wanted = slots.someSlots();
         Set<Long> producerIds = choices.distinct(3, () -> lastProducerId - choices.below(5));
-        stores.read("load " + wanted, store -> StorePair.unordered(Wait.result(store.transactions().load(wanted))));
+        stores.read(
+                "load " + wanted,
+                store -> StorePair.unordered(Wait.result(store.transactions().load(wanted))));
         stores.read(
                 "findByProducerIds " + producerIds,
                 store -> StorePair.unordered(Wait.result(store.transactions().findByProducerIds(producerIds))));
-        stores.read("findAbortRequests", store -> Wait.result(store.transactions().findAbortRequests()));
+        stores.read(
+                "findAbortRequests", store -> Wait.result(store.transactions().findAbortRequests()));
     }
 
     /** Starts a timeline, and reports each recent transaction as open in some partition. */
@@ -128,7 +134,9 @@ final class TransactionCalls {
                     found.size(),
                     choices.any(List.of(RestoredTransaction.Outcome.WAITING, RestoredTransaction.Outcome.ABORTED))));
         }
-        stores.write("recordRestored " + found, store -> Wait.result(store.transactions().recordRestored(found)))
+        stores.write(
+                        "recordRestored " + found,
+                        store -> Wait.result(store.transactions().recordRestored(found)))
                 .ifPresent(outcomes -> stores.countIf(!outcomes.equals(found), "commit found after a restore"));
     }
 
@@ -163,8 +171,10 @@ final class TransactionCalls {
         if (!choices.oneIn(4)) {
             return begin(stored);
         }
-        TransactionState complete = stored.state().isCommit() ? TransactionState.COMPLETE_COMMIT : TransactionState.COMPLETE_ABORT;
-        return stored.finished(stored.state().isPrepared() && choices.oneIn(2) ? complete : TransactionState.DEAD, lastCounter);
+        TransactionState complete =
+                stored.state().isCommit() ? TransactionState.COMPLETE_COMMIT : TransactionState.COMPLETE_ABORT;
+        return stored.finished(
+                stored.state().isPrepared() && choices.oneIn(2) ? complete : TransactionState.DEAD, lastCounter);
     }
 
     private TransactionSnapshot begin(TransactionSnapshot stored) {
