@@ -88,11 +88,13 @@ final class SegmentRemoval {
         return deleted.takeDeletion();
     }
 
-    /** Durably renames the remaining files of deleted segments, so that new segments can use the names. */
+    /**
+     * Durably renames the remaining files of deleted segments, so that new segments can use the names. The sync also covers
+     * the segments that recovery or an earlier process removed.
+     */
     void renameDeletedSegments() throws IOException {
-        if (deleted.renameAll()) {
-            disk.syncDirectory(directory);
-        }
+        deleted.renameAll();
+        disk.syncDirectory(directory);
     }
 
     /** Cancels the pending file deletions. The next start removes the files. */

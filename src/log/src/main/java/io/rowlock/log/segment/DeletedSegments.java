@@ -30,10 +30,9 @@ public final class DeletedSegments {
         return deletion;
     }
 
-    /** Renames their files, because new segments may need the names. Returns whether there are any. */
-    public boolean renameAll() throws IOException {
+    /** Renames their files, because new segments may need the names. */
+    public void renameAll() throws IOException {
         DeletedSegment.renameAll(all);
-        return !all.isEmpty();
     }
 
     /** Cancels all pending deletions. The next start removes the files. */

@@ -2,7 +2,9 @@ package io.rowlock.log.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rowlock.testkit.SimulatedCrashException;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.Batches;
@@ -119,6 +121,29 @@ class RemovedRecordsTest {
             assertThat(log.view().logStartOffset()).isEqualTo(4);
             assertThat(log.view().logEndOffset()).isEqualTo(4);
         }
+    }
+
+    /** A full truncation lowers the checkpointed log start offset, which no longer hides a segment that returns. */
+    @Test
+    void aSegmentThatRecoveryDeletedDoesNotReturnAfterAnInterruptedTruncation() throws IOException {
+        int crashes = 0;
+        for (int seed = 0; seed < POWER_LOSSES; seed++) {
+            create(seed);
+            appendAndCheckpoint(2);
+            log.roll();
+            appendAndCheckpoint(2);
+            deleteBefore(2);
+            losePower();
+            disk.crashAtOperation(1 + seed % 25);
+            crashes += catchThrowable(() -> log.truncateFullyAndStartAt(9)) instanceof SimulatedCrashException ? 1 : 0;
+
+            losePower();
+
+            assertThat(log.view().segmentBaseOffset(0) == 0 && log.view().logEndOffset() > 0)
+                    .as("the deleted segment is in %s", log.view())
+                    .isFalse();
+        }
+        assertThat(crashes).isGreaterThan(POWER_LOSSES / 2);
     }
 
     /** Compaction ignores transactions below the log start offset, so their records must never return. */
