@@ -74,10 +74,7 @@ class PlantedDefectsTest {
     void thePageCacheIsBelievedAfterAFailedSync() throws ReflectiveOperationException, IOException {
         assertFound(
                 "a forgotten failure of a sync",
-                mutant(
-                        "recovery.LogRecovery",
-                        "if (names.contains(LogFiles.SYNC_FAILED)) {",
-                        "if (names.isEmpty()) {"));
+                mutant("file.SyncFailureMarker", "file.write(position, block.flip());", "block.flip();"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.rowlock.log.file;
 
+import java.io.EOFException;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.IOException;
@@ -85,16 +86,24 @@ public final class SyncFailureMarker {
             return 0;
         }
         try (DiskFile file = disk.openOrCreate(path)) {
-            ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
-            long position = 0;
-            for (int read = file.read(0, block); read > 0; read = file.read(position, block.clear())) {
-                file.write(position, block.flip());
-                position += read;
-            }
+            long size = file.size();
+            rewrite(file, 0, size);
             // The file may be longer on disk if the lost operation was a truncation.
-            file.truncate(position);
+            file.truncate(size);
             file.sync();
-            return position;
+            return size;
+        }
+    }
+
+    /** Writes a range of the file again, so that the next sync cannot skip it. */
+    public static void rewrite(DiskFile file, long from, long until) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate((int) Math.min(BLOCK_BYTES, until - from));
+        for (long position = from; position < until; position += block.limit()) {
+            block.clear().limit((int) Math.min(block.capacity(), until - position));
+            if (file.read(position, block) <= 0) {
+                throw new EOFException("the file ends at position " + position + ", before " + until);
+            }
+            file.write(position, block.flip());
         }
     }
 }

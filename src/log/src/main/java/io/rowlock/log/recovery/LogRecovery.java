@@ -128,6 +128,7 @@ public final class LogRecovery {
         }
         ActiveSegment active = last.segment();
         active.markRecovered();
+        rewriteUnsyncedBatches(last);
         rebuildIndexes(last);
         active.createFilesIgnoringDiskFull();
         if (active.hasWrittenIndexes()) {
@@ -206,10 +207,31 @@ public final class LogRecovery {
                 truncate(loaded, later);
                 return loaded;
             }
+            rewriteUnsyncedBatches(loaded);
             rebuildIndexes(loaded);
             Segment segment = loaded.segment().close();
             closed.add(segment);
             unsynced.add(segment);
+        }
+    }
+
+    /**
+     * The last process may have been killed in a sync that failed, before it could leave a {@link SyncFailureMarker}. The
+     * kernel then treats the pages as clean. This process would sync without them, and confirm records that the disk lacks.
+     */
+    private void rewriteUnsyncedBatches(SegmentLoader.Loaded loaded) throws IOException {
+        ActiveSegment segment = loaded.segment();
+        if (loaded.untrustedPosition() == segment.size()) {
+            return;
+        }
+        try (DiskFile file = disk.openOrCreate(segment.file().path())) {
+            SyncFailureMarker.rewrite(file, loaded.untrustedPosition(), segment.size());
+        } catch (DiskFullException e) {
+            // A node must start on a full disk, and a copy-on-write file system needs space to overwrite.
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0}: the disk is too full to rewrite the batches after the recovery point. They are kept as they are.",
+                    segment.file().path());
         }
     }
 

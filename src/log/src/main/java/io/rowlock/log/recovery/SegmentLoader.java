@@ -42,12 +42,14 @@ public final class SegmentLoader {
      *
      * @param segment contains all valid batches
      * @param nextOffset the offset after the last valid batch
+     * @param untrustedPosition the position of the first batch that is not below the trusted offset, or the segment's size
      * @param indexesRebuilt whether the index files were ignored, so that they must be rewritten
      * @param problem why the bytes after the last valid batch are invalid, or null if the file ends there
      */
     public record Loaded(
             ActiveSegment segment,
             long nextOffset,
+            int untrustedPosition,
             boolean indexesRebuilt,
             @Nullable String problem) {}
 
@@ -96,6 +98,7 @@ public final class SegmentLoader {
         BatchScanner scanner = new BatchScanner(file, segment.size(), size, SCAN_BUFFER_BYTES);
         scanner.expectOffsetsFrom(segment.baseOffset());
         int from = segment.size();
+        int untrustedPosition = from;
         long nextOffset = segment.baseOffset();
         int leaderEpoch = Integer.MIN_VALUE;
         String problem = null;
@@ -122,8 +125,11 @@ public final class SegmentLoader {
             segment.add(batch, config.indexIntervalBytes());
             visitor.visit(batch);
             nextOffset = batch.nextOffset();
+            if (nextOffset <= trustedOffset) {
+                untrustedPosition = segment.size();
+            }
         }
         scannedBytes += segment.size() - from;
-        return new Loaded(segment, nextOffset, indexesRebuilt, problem != null ? problem : scanner.problem());
+        return new Loaded(segment, nextOffset, untrustedPosition, indexesRebuilt, problem != null ? problem : scanner.problem());
     }
 }

@@ -151,6 +151,18 @@ class SyncFailureMarkerTest {
         }
     }
 
+    /** The process is killed during the sync that fails, so nothing tells the next one of the failure. */
+    @Test
+    void theNextProcessRewritesTheUnsyncedBatchesWithoutAMarker() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Machine machine = new Machine(seed);
+            machine.failSync(new DiskFaults(0, 1000).withFailedNames(1000));
+            assertThat(machine.disk.list(DIRECTORY)).doesNotContain(LogFiles.SYNC_FAILED);
+            machine.restartProcess();
+            assertHoldsAll(machine);
+        }
+    }
+
     @Test
     void earlierSyncedSegmentsAreNotRewritten() throws IOException {
         Machine machine = new Machine(1);
