@@ -29,6 +29,7 @@ public class ShareSimulation extends SeededSimulation {
                         .filter(kind -> !OMITTED_FAULTS.contains(kind.name()))
                         .toList());
         cluster.createTopic(1 + world.random.nextInt(2));
+        workload.configureGroup();
         cluster.nodes.forEach(SimNode::start);
         advance(cluster, 1);
         workload.start();

@@ -1,6 +1,8 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.GroupOverrides;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
@@ -46,10 +48,8 @@ final class ShareWorkload implements Invariant {
         this.world = cluster.world;
     }
 
-    void start() {
-        Map<String, String> configs = Map.of("errors.deadletterqueue.group.enable", "true");
-        Wait.result(world.store.createTopics(
-                List.of(new NewTopic(DEAD_LETTERS, "dlq.topic", false, List.of(List.of(2, 3, 1)), configs))));
+    /** Call before the nodes start. A node that has not loaded the group's settings yet archives rejected records without dead letters. */
+    void configureGroup() {
         Map<String, String> settings = Map.of(
                 "errors.deadletterqueue.topic.name", "dlq.topic",
                 "errors.deadletterqueue.copy.record.enable", "true",
@@ -58,6 +58,16 @@ final class ShareWorkload implements Invariant {
             GroupOverrides.replace(entries, Map.of(GROUP, settings));
             return true;
         }));
+        Map<String, String> configs = Map.of("errors.deadletterqueue.group.enable", "true");
+        Wait.result(world.store.createTopics(
+                List.of(new NewTopic(DEAD_LETTERS, "dlq.topic", false, List.of(List.of(2, 3, 1)), configs))));
+    }
+
+    void start() {
+        // A node that has the topic also has the settings, which were stored before it.
+        assertThat(cluster.nodes)
+                .as("nodes that know the dead-letter topic")
+                .allMatch(node -> Objects.requireNonNull(node.run()).replica(DEAD_LETTERS, 0) != null);
         ClientHistory history = new ClientHistory(cluster);
         for (int partition = 0; partition < cluster.topic.partitions(); partition++) {
             world.groupStore.shares().restore(Map.of(key(partition), ShareState.startingAt(ShareState.NO_OFFSET)));
