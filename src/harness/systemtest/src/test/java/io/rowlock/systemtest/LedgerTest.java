@@ -55,6 +55,7 @@ class LedgerTest {
         try (TransferSender sender = new TransferSender(cluster, ledger.start(cluster), SEED)) {
             for (LedgerService service : ledger.services()) {
                 makeAZombie(service);
+                awaitBooked(sender);
             }
             long end = System.nanoTime() + LENGTH.toNanos();
             Random random = new Random(SEED);
@@ -63,7 +64,7 @@ class LedgerTest {
                 while (!left.isEmpty()) {
                     runner.runNext(left, AT_ONCE, random);
                     runner.awaitNodes();
-                    awaitBooked(sender.count());
+                    awaitBooked(sender);
                 }
             } while (System.nanoTime() < end);
             check(sender.finish());
@@ -109,10 +110,13 @@ class LedgerTest {
                 () -> ledger.debit().query(sql).contains(Integer.toString(count)));
     }
 
-    private void awaitBooked(int count) {
-        await(
-                "the credit service has booked " + count + " transfers",
-                () -> ledger.credit().number("SELECT count(*) FROM public.posting") >= count);
+    private void awaitBooked(TransferSender sender) {
+        int count = sender.count();
+        await("the credit service has booked " + count + " transfers", () -> {
+            int booked = ledger.credit().number("SELECT count(*) FROM public.posting");
+            sender.reportBooked(booked);
+            return booked >= count;
+        });
         timeline.add(count + " transfers are booked");
     }
 

@@ -15,15 +15,22 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Sends random transfers from its own thread, with an idempotent producer that never gives up. */
+/**
+ * Sends random transfers from its own thread, with an idempotent producer that never gives up. It slows down while the services are far
+ * behind. At a fixed rate, their backlog would grow with every fault on a slow machine.
+ */
 final class TransferSender implements AutoCloseable {
     static final int ACCOUNTS = 24;
 
     private static final Duration INTERVAL = Duration.ofMillis(40);
+    private static final Duration SLOW_INTERVAL = Duration.ofMillis(400);
+    /** More than the sender adds at its full rate during one group of faults. */
+    private static final int LARGE_BACKLOG = 600;
 
     private final Producer<byte[], byte[]> producer;
     private final CompletableFuture<List<Transfer>> sent;
     private volatile int count;
+    private volatile int booked;
     private volatile boolean stopping;
 
     TransferSender(Brokers brokers, String topic, long seed) {
@@ -45,7 +52,7 @@ final class TransferSender implements AutoCloseable {
                     transfer.toString().getBytes(UTF_8))));
             transfers.add(transfer);
             count = transfers.size();
-            LockSupport.parkNanos(INTERVAL.toNanos());
+            LockSupport.parkNanos((count - booked > LARGE_BACKLOG ? SLOW_INTERVAL : INTERVAL).toNanos());
         }
         results.forEach(Clients::done);
         return transfers;
@@ -54,6 +61,11 @@ final class TransferSender implements AutoCloseable {
     /** The number of transfers so far. */
     int count() {
         return count;
+    }
+
+    /** Reports how many transfers the last service has booked. */
+    void reportBooked(int transfers) {
+        booked = transfers;
     }
 
     /** Stops, and returns all transfers once they are acknowledged. */
