@@ -188,10 +188,9 @@ class FullDiskTest {
                     }
                 });
                 if (n == 1_000) {
+                    int warnings = diskWarnings(server);
                     disk.fill();
-                    Wait.until(
-                            "a write met the full disk, or was refused",
-                            () -> told(server, "middle of a write") > 0 || told(server, "are kept in reserve") > 2);
+                    Wait.until("the node notices the full disk", () -> diskWarnings(server) > warnings);
                     disk.empty();
                 }
             }
@@ -236,6 +235,11 @@ class FullDiskTest {
                     .isInstanceOf(KafkaStorageException.class)
                     .hasMessageContaining("in reserve");
         }
+    }
+
+    /** Counts over all starts of the node. */
+    private static int diskWarnings(RowlockProcess server) {
+        return told(server, "middle of a write") + told(server, "are kept in reserve");
     }
 
     private static int told(RowlockProcess server, String words) {
