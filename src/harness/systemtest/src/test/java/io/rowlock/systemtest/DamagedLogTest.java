@@ -50,6 +50,8 @@ class DamagedLogTest {
         Path log = server.partitionDirectory(topic, 0).resolve("00000000000000000000.log");
         long batch = Files.size(log) / BATCHES;
         server.kill();
+        // A start verifies only the batches after the recovery point, which a periodic checkpoint may have advanced.
+        resetRecoveryPoint(topic);
         flipBit(log, 2 * batch - 5);
         server.start();
 
@@ -63,11 +65,7 @@ class DamagedLogTest {
         try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE)) {
             file.truncate(batch);
         }
-        Path points = server.dataDirectory().resolve("recovery-point-offset-checkpoint");
-        if (Files.exists(points)) {
-            String zero = "$1" + topic + " 0 0";
-            Files.writeString(points, Files.readString(points).replaceAll("(^|\n)" + topic + " 0 \\d+", zero));
-        }
+        resetRecoveryPoint(topic);
         server.start();
         assertThat(send(topic, 0, "again", 60_000)).isEqualTo(1);
         assertThat(values(new TopicPartition(topic, 0))).containsExactly("value-0", "again");
@@ -77,6 +75,15 @@ class DamagedLogTest {
     @AfterAll
     static void close() {
         server.close();
+    }
+
+    /** Sets the recovery point of partition 0 to offset 0. */
+    private static void resetRecoveryPoint(String topic) throws IOException {
+        Path points = server.dataDirectory().resolve("recovery-point-offset-checkpoint");
+        if (Files.exists(points)) {
+            String zero = "$1" + topic + " 0 0";
+            Files.writeString(points, Files.readString(points).replaceAll("(^|\n)" + topic + " 0 \\d+", zero));
+        }
     }
 
     private static long send(String topic, int partition, String value, int timeoutMillis) {
