@@ -103,7 +103,7 @@
     <lint.warnings>-Werror</lint.warnings>
     <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF</lint.errorprone>
 
-    <!-- Most test JVMs exit before the optimizing compiler pays off. Only the simulations of the long tier gain from it. -->
+    <!-- Most test JVMs exit before the optimizing compiler pays off. Only the simulations of the safety tier gain from it. -->
     <test.jit.level>1</test.jit.level>
     <simulation.jit.level>1</simulation.jit.level>
     <test.argLine>-Xmx1g -Dio.netty.leakDetection.level=advanced</test.argLine>
@@ -111,8 +111,9 @@
     <argLine/>
     <!-- How many of a module's test classes run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
-    <!-- The default tier. The profile "long" selects the other one: see docs/contributing/testing.md. -->
-    <test.groups>!long</test.groups>
+    <!-- The profiles "safety" and "long" select the other tiers: see docs/contributing/testing.md. -->
+    <test.tier>default</test.tier>
+    <test.groups>!safety &amp; !long</test.groups>
   </properties>
 
   <dependencyManagement>
@@ -410,6 +411,9 @@
             <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=${test.jit.level} ${test.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
+            <systemPropertyVariables>
+              <rowlock.test.tier>${test.tier}</rowlock.test.tier>
+            </systemPropertyVariables>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
@@ -621,23 +625,53 @@
       </build>
     </profile>
 
-    <!-- Soaks, more seeds, images and upgrades. -->
+    <!-- The simulations with all their seeds, faults on real processes, and upgrades. -->
+    <profile>
+      <id>safety</id>
+      <properties>
+        <test.tier>safety</test.tier>
+        <test.groups>(safety | both-tiers) &amp; !long</test.groups>
+        <simulation.jit.level>4</simulation.jit.level>
+      </properties>
+    </profile>
+
+    <!-- Everything beyond the default tier. With -Dtest.groups=long, it omits the safety tier. -->
     <profile>
       <id>long</id>
       <properties>
-        <test.groups>long | both-tiers</test.groups>
+        <test.tier>long</test.tier>
+        <test.groups>long | safety | both-tiers</test.groups>
         <simulation.jit.level>4</simulation.jit.level>
+      </properties>
+    </profile>
+
+    <!-- Runs tests on the output of an earlier "mvn verify", and neither builds nor checks anything. -->
+    <profile>
+      <id>prebuilt</id>
+      <activation>
+        <property>
+          <name>prebuilt</name>
+        </property>
+      </activation>
+      <properties>
+        <exec.skip>true</exec.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.main.skip>true</maven.main.skip>
+        <maven.resources.skip>true</maven.resources.skip>
+        <mdep.skip>true</mdep.skip>
+        <quarkus.build.skip>true</quarkus.build.skip>
+        <quarkus.generate-code.skip>true</quarkus.generate-code.skip>
+        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <pluginManagement>
           <plugins>
+            <!-- The property maven.test.skip would skip the tests too. -->
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
-              <artifactId>maven-surefire-plugin</artifactId>
+              <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <systemPropertyVariables>
-                  <rowlock.test.tier>long</rowlock.test.tier>
-                </systemPropertyVariables>
+                <skip>true</skip>
               </configuration>
             </plugin>
           </plugins>

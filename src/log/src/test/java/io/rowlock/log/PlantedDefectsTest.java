@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.log.compaction.MutantCompaction;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Shows that the histories of {@link LogSimulationTest} detect each of these planted defects. */
+@SafetyTier
 class PlantedDefectsTest {
 
-    /** {@link LogSimulationTest} runs these without a defect in both tiers. */
+    /** {@link LogSimulationTest} runs these without a defect. */
     private static final int HISTORIES = 2_000;
 
     private final QuietLog quiet = new QuietLog("io.rowlock.log");

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.broker.group.ConsumerGroupSimulation.Bug;
 import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ConsumerGroupSimulationTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void manySeeds() {
         assertThat(run(150, Bug.NONE)).noneMatch(history -> history.errors.contains(ErrorCode.UNKNOWN_SERVER_ERROR));
     }

@@ -12,7 +12,7 @@ import io.rowlock.broker.group.store.GroupSlots;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.SimRandom;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,7 @@ class ShareGroupSimulationTest {
         assertThat(coordinator().startOffsets()).hasSize(partitionCount);
     }
 
-    @LongTier
+    @SafetyTier
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             without state;       ShareOffsets;                entry.pendingWrite() != null;          false

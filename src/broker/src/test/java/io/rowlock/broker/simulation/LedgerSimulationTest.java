@@ -2,13 +2,13 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.broker.simulation.LedgerSimulation.ModelBug;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.tier.Tier;
 import java.util.List;
 import java.util.function.LongFunction;
@@ -52,12 +52,12 @@ class LedgerSimulationTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aSeedIsOneHistory() {
         assertThat(run(1)).hasToString(run(1).toString());
     }
 
-    @LongTier
+    @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(textBlock = """
             CONSUME_TAKES_NO_LOCK,         the table .* repeats
@@ -69,7 +69,7 @@ class LedgerSimulationTest {
         assertFinds(bug.name(), seed -> LedgerSimulation.failure(seed, bug), violation);
     }
 
-    @LongTier
+    @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             the leader does not search;            leader.ConditionalAppend; from == view.endOffset();               true;               repeats

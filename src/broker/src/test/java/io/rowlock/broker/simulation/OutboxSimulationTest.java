@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.tier.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class OutboxSimulationTest {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }
 
-    @LongTier
+    @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             the leader does not search;            leader.ConditionalAppend; from == view.endOffset();                    true

@@ -3,7 +3,7 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.QuietLog;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The simulations find each {@link PlantedBug}, with a seed that passes without it. */
-@LongTier
+@SafetyTier
 class PlantedBugsTest {
     private static final QuietLog QUIET = new QuietLog("io.rowlock");
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.tier.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,7 +43,7 @@ class ShareSimulationTest {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }
 
-    @LongTier
+    @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             a response precedes its write;      SharePartition;              each.type() == Acknowledgement.Type.RENEW; true
@@ -57,7 +57,7 @@ class ShareSimulationTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void noRecordIsSkippedAfterAnUncleanElection() throws Exception {
         SeededSimulation unclean = new ShareSimulation.UncleanElection();
 

@@ -3,7 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * acknowledged offset. Records of idempotent producers appear once and in order. Use
  * {@code -Drowlock.systemtest.kills=50} for more rounds.
  */
-@LongTier
+@SafetyTier
 class KillLoopTest {
     private static final int IDEMPOTENT = 2;
     private static final int PRODUCERS = IDEMPOTENT + 1;

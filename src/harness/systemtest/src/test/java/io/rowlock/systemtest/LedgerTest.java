@@ -3,7 +3,7 @@ package io.rowlock.systemtest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * once, in order for each payer. A round injects every fault once. {@code -Drowlock.systemtest.ledger=PT1H} runs rounds for an hour, and
  * {@code -Drowlock.systemtest.seed=<number>} selects the order.
  */
-@LongTier
+@SafetyTier
 class LedgerTest {
     private static final Duration LENGTH = Duration.parse(System.getProperty("rowlock.systemtest.ledger", "PT0S"));
     private static final long SEED = Long.getLong("rowlock.systemtest.seed", 1);

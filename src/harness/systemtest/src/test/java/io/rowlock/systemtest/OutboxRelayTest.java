@@ -10,7 +10,7 @@ import io.rowlock.sql.SourceSettings;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests the relay's quotas, principals and unconfirmed batches. Each test has its own database and topic, of the same name. */
-@LongTier
+@SafetyTier
 class OutboxRelayTest {
     private static PostgresServer postgres;
     private static EmbeddedBroker broker;

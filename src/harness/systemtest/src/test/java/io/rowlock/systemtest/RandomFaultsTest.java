@@ -1,6 +1,6 @@
 package io.rowlock.systemtest;
 
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * {@code -Drowlock.systemtest.faults=PT8H} runs rounds for 8 hours instead of one round.
  * {@code -Drowlock.systemtest.seed=<number>} selects the order.
  */
-@LongTier
+@SafetyTier
 class RandomFaultsTest {
     private static final Duration LENGTH = Duration.parse(System.getProperty("rowlock.systemtest.faults", "PT0S"));
     /** The same in every build, so that a failure is due to the code change. */

@@ -8,7 +8,7 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.release.ReleasedNode;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * No client operation fails, and the history checker finds no lost, duplicated or reordered record and no commit that
  * went back. No feature level changes while a node of the release is registered.
  */
-@LongTier
+@SafetyTier
 class RollingUpgradeTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));
     private static final String FEATURE = "rowlock.topic.config.version=1";

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.port.FreePorts;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.InputStream;
 import java.net.URI;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The HTTP guards inside Quarkus, on a secured node with HTTPS set up as the Helm chart does. */
-@LongTier
+@SafetyTier
 class SecuredHttpTest {
 
     private final SecuredNode node = new SecuredNode();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.TestCertificate;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@LongTier
+@SafetyTier
 class SecuredRegistryTest {
 
     private static final Map<String, String> SETTINGS = Map.of(

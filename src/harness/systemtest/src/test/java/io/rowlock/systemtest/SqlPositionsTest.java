@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests Kafka's clients on a group whose offsets {@code rowlock.consume} writes in the cluster's database. */
-@LongTier
+@SafetyTier
 class SqlPositionsTest {
 
     private static final RowlockProcess node = TestServers.node("sql-positions", Map.of());

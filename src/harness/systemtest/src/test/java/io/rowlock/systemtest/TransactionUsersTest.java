@@ -9,7 +9,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.lang.reflect.Field;
 import java.time.Duration;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         client = "kafka-transactions, TransactionalMessageCopier",
         version = "4.4.0",
         what = "every subcommand on an open transaction; an exact copy with random aborts, copier and broker killed")
-@LongTier
+@SafetyTier
 class TransactionUsersTest {
     private static final int RECORDS = 2_000;
     private static final ServerProcess server =

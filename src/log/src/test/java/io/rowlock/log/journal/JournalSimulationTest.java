@@ -2,10 +2,11 @@ package io.rowlock.log.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
 import java.util.Map;
@@ -97,6 +98,7 @@ class JournalSimulationTest {
         return Arguments.of(name, new Mutant.Change(className, from, to));
     }
 
+    @SafetyTier
     @ParameterizedTest(name = "{0}")
     @MethodSource("defects")
     void findsPlantedDefect(String name, Mutant.Change change) throws IOException, ReflectiveOperationException {

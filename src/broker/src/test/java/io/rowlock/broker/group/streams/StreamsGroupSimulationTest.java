@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.group.PlantedGroupBug;
 import io.rowlock.broker.group.streams.StreamsGroupSimulation.Bug;
 import io.rowlock.testkit.Mutant.Change;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class StreamsGroupSimulationTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void manySeeds() {
         assertNoViolations(400);
     }
@@ -34,7 +34,7 @@ class StreamsGroupSimulationTest {
                 .anyMatch(found -> found.startsWith(violation));
     }
 
-    @LongTier
+    @SafetyTier
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             rejected;    epoch.EpochMember; received == current().previousEpoch(); false

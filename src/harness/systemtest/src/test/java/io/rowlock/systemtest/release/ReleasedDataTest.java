@@ -8,7 +8,7 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,7 @@ class ReleasedDataTest {
 
     @ParameterizedTest
     @EnumSource(Release.class)
-    @LongTier
+    @SafetyTier
     void anEmptyDatabaseIsRebuiltFromTheDataDirectory(Release release) throws Exception {
         try (RecordedNode recorded = new RecordedNode(release)) {
             RowlockProcess node = recorded.withDirectory().process();
@@ -95,7 +95,7 @@ class ReleasedDataTest {
     /** The files of an embedded PostgreSQL are too large to check in, so the release's own node writes them. */
     @ParameterizedTest
     @EnumSource(Release.class)
-    @LongTier
+    @SafetyTier
     @Timeout(3600)
     void aNodeOpensTheDirectoryOfAKilledReleaseWithItsEmbeddedPostgres(Release release) throws Exception {
         try (RowlockProcess node = RowlockProcess.in(

@@ -8,7 +8,7 @@ import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.project.Release;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.List;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that today's build finds the {@link SampleState} that each release stored, and continues to work with it. */
-@LongTier
+@SafetyTier
 class ReleasedStateTest {
 
     static List<Release> releases() {

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Runs a test in both tiers. The test takes its size from {@link Tier#choose}. */
+/** Runs a test in the default tier, and larger in the safety tier. The test takes its size from {@link Tier#choose}. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Tag("both-tiers")

@@ -4,8 +4,8 @@ package io.rowlock.testkit.tier;
 public final class Tier {
     private Tier() {}
 
-    /** The value for the running tier. */
-    public static <T> T choose(T defaultTier, T longTier) {
-        return "long".equals(System.getProperty("rowlock.test.tier")) ? longTier : defaultTier;
+    /** The value for the running tier. The long tier includes the safety tier, with the same sizes. */
+    public static <T> T choose(T defaultTier, T safetyTier) {
+        return "default".equals(System.getProperty("rowlock.test.tier", "default")) ? defaultTier : safetyTier;
     }
 }

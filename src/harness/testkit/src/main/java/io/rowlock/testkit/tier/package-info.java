@@ -1,4 +1,4 @@
-/** The two test tiers: the default one, and the long one that {@code -Plong} selects. */
+/** The test tiers: the default one, and those that {@code -Psafety} and {@code -Plong} select. */
 @NullMarked
 package io.rowlock.testkit.tier;
 
