@@ -1,6 +1,5 @@
 package io.rowlock.log;
 
-import io.rowlock.ports.DiskFullException;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
@@ -9,6 +8,7 @@ import io.rowlock.log.producer.ProducerState;
 import io.rowlock.log.producer.ProducerStateStore;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.ports.Disk;
+import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

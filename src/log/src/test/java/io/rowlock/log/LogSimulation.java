@@ -38,7 +38,7 @@ final class LogSimulation {
     private static final int PRODUCERS = 3;
 
     /** The space that the data directory reserves for its checkpoints. Another process may take it once it is freed. */
-    private static final int SPARE_BYTES = 64 * 1024;
+    private static final long SPARE_BYTES = 64 * 1024;
 
     private final SimulatedLog sim;
     private final boolean transactional;

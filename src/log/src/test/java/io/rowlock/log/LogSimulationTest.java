@@ -2,10 +2,10 @@ package io.rowlock.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.DiskEvent;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;

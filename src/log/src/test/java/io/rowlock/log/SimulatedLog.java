@@ -2,7 +2,6 @@ package io.rowlock.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Objects;
 import io.netty.buffer.Unpooled;
 import io.rowlock.log.LogModel.Batch;
 import io.rowlock.log.directory.LogDirectory;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.log.TruncationPostponedException;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -10,6 +9,7 @@ import io.rowlock.log.LogFailedException;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.StageResult;
 import io.rowlock.log.SyncRequest;
+import io.rowlock.log.TruncationPostponedException;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;

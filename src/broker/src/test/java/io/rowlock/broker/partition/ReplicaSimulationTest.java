@@ -2,11 +2,10 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
-import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -2,13 +2,13 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.partition.PartitionView;
-import java.util.Objects;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -75,7 +75,10 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         private long sent;
 
         History(long seed, ModelBug bug) {
-            world = new SimWorld(seed, Durability.FSYNC, Map.of("replica.lag.time.max.ms", "4000", "producer.id.expiration.ms", "1"));
+            world = new SimWorld(
+                    seed,
+                    Durability.FSYNC,
+                    Map.of("replica.lag.time.max.ms", "4000", "producer.id.expiration.ms", "1"));
             cluster = new SimCluster(world, 3);
             random = world.chanceOf("transfers");
             cluster.createTopic(2);
@@ -129,7 +132,8 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         }
 
         private void maybeExpireProducers(TopicShape topic) {
-            SimBrokerProcess run = cluster.node(1 + random.nextInt(cluster.nodes.size())).run();
+            SimBrokerProcess run =
+                    cluster.node(1 + random.nextInt(cluster.nodes.size())).run();
             Partition replica = run == null ? null : run.replica(topic.id(), random.nextInt(topic.partitions()));
             if (replica != null && replica.view().status().isOpen()) {
                 OutboxWorkload.expireProducers(replica);

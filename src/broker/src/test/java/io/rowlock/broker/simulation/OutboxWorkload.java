@@ -197,7 +197,8 @@ final class OutboxWorkload implements Invariant {
             TreeMap<Long, Long> log = seen.get(info.index());
             // The final log overrides what was seen. Only records that a client deleted count without being in it,
             // unless an unclean election may have dropped them.
-            log.tailMap(cluster.wasGivenUp(info.index()) ? 0 : leader.openLog().startOffset()).clear();
+            log.tailMap(cluster.wasGivenUp(info.index()) ? 0 : leader.openLog().startOffset())
+                    .clear();
             read(leader, 0, log);
             checkLog(info.index(), log.values(), delivered);
         }

@@ -3,14 +3,14 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.testkit.wait.Wait;
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.testkit.DiskFaults;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -2,9 +2,9 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
+import io.rowlock.testkit.seed.Seeds;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 

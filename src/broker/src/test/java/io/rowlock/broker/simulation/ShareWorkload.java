@@ -1,8 +1,8 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.image.GroupOverrides;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.NewTopic;

@@ -1,8 +1,8 @@
 package io.rowlock.log.file;
 
-import java.io.EOFException;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -130,6 +130,7 @@ public final class SegmentLoader {
             }
         }
         scannedBytes += segment.size() - from;
-        return new Loaded(segment, nextOffset, untrustedPosition, indexesRebuilt, problem != null ? problem : scanner.problem());
+        return new Loaded(
+                segment, nextOffset, untrustedPosition, indexesRebuilt, problem != null ? problem : scanner.problem());
     }
 }

@@ -1,7 +1,7 @@
 package io.rowlock.log.segment;
 
-import java.util.List;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * A segment that was removed from its log and still has files on disk. The files are first renamed and later deleted.

@@ -2,7 +2,6 @@ package io.rowlock.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.log.directory.LogStartUpdate;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.LogConfig;
@@ -15,6 +14,7 @@ import io.rowlock.log.TimestampOffset;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.compaction.CompactionModel.Written;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.LogStartUpdate;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.protocol.ErrorCode;

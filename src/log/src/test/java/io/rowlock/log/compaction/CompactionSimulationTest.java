@@ -2,9 +2,9 @@ package io.rowlock.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.rowlock.testkit.SimulatedCrashException;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.Batches;
@@ -19,14 +18,15 @@ import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.compaction.CompactionRun;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.producer.ProducerStateConfig;
-import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.PowerLoss;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
+import io.rowlock.testkit.SimulatedCrashException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,11 @@ class RemovedRecordsTest {
     private LogEnvironment environment;
     private LogDirectory directory;
     private PartitionLog log;
+
+    @BeforeEach
+    void createLog() throws IOException {
+        open();
+    }
 
     @AfterEach
     void restoreLogging() {
@@ -175,7 +181,7 @@ class RemovedRecordsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTruncationOnAFullDiskUsesTheSpareSpace(boolean fully) throws IOException {
-        createForTruncation();
+        appendForTruncation();
         disk.setCapacity(disk.usedBytes());
 
         truncate(fully);
@@ -188,7 +194,7 @@ class RemovedRecordsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aTruncationWithoutAnySpaceIsPostponed(boolean fully) throws IOException {
-        createForTruncation();
+        appendForTruncation();
         disk.setCapacity(0);
 
         assertThatThrownBy(() -> truncate(fully)).isInstanceOf(TruncationPostponedException.class);
@@ -202,8 +208,7 @@ class RemovedRecordsTest {
     }
 
     /** The other partition keeps the checkpoint file from being empty. */
-    private void createForTruncation() throws IOException {
-        create(0);
+    private void appendForTruncation() throws IOException {
         appendAndCheckpoint(2);
         appendAndCheckpoint(2);
         directory.writeCheckpoints(Map.of(new TopicPartition("other", 0), new Checkpoint(9, 0, 0, 0)));

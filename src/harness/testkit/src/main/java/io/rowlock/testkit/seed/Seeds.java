@@ -117,7 +117,8 @@ public final class Seeds {
             if (failures.isEmpty()) {
                 return;
             }
-            AssertionError all = new AssertionError(failures.size() + " of " + Seeds.this + " failed: " + failures.keySet()
+            AssertionError all = new AssertionError(failures.size() + " of " + Seeds.this + " failed: "
+                    + failures.keySet()
                     + ". Run one alone with -D" + countProperty + "=1 -D" + firstProperty + "=" + failures.firstKey()
                     + "\n" + String.join("\n", failures.values()));
             stackTraces.forEach(all::addSuppressed);

@@ -18,7 +18,8 @@ class SeedsTest {
         seeds.run(seed -> seed, passed::add);
 
         assertThat(passed)
-                .containsExactlyInAnyOrderElementsOf(LongStream.range(0, 60).boxed().toList());
+                .containsExactlyInAnyOrderElementsOf(
+                        LongStream.range(0, 60).boxed().toList());
     }
 
     @Test
