@@ -7,6 +7,7 @@ import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -53,7 +54,21 @@ final class TornTailDetector {
         if (next < 0 && isIncompleteBatch()) {
             return true;
         }
-        return hasZeroedSectors(next < 0 ? size : next);
+        return beginsInDroppedSector() || hasZeroedSectors(next < 0 ? size : next);
+    }
+
+    /**
+     * Whether the batch begins in the last few bytes of a sector that was dropped. That leaves fewer than {@link #MISSING_BYTES}
+     * zeros, so they count only if the batch's base offset cannot begin with so many.
+     */
+    private boolean beginsInDroppedSector() throws IOException {
+        int bytes = SECTOR_BYTES - from % SECTOR_BYTES;
+        long leadingBits = expectedOffset >>> (Byte.SIZE * Math.max(0, Long.BYTES - bytes));
+        if (bytes >= MISSING_BYTES || leadingBits == 0) {
+            return false;
+        }
+        ByteBuf start = Unpooled.buffer(bytes, bytes);
+        return read(start, from) == bytes && Arrays.equals(start.array(), new byte[bytes]);
     }
 
     /** The position of the next complete batch with a later offset and a valid CRC, or -1. */
