@@ -1,5 +1,7 @@
 package io.rowlock.testkit;
 
+import static io.rowlock.testkit.UnsyncedWrites.SECTOR_BYTES;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -103,6 +105,9 @@ abstract sealed class SimNode {
         private final UnsyncedWrites pending = new UnsyncedWrites();
         private long modifiedMillis;
 
+        /** Whether the medium may lack bytes that programs see, although no write of them is pending. */
+        private boolean syncFailed;
+
         File() {
             this(new SimBytes(), new SimBytes());
         }
@@ -131,7 +136,14 @@ abstract sealed class SimNode {
 
         void write(int position, byte[] bytes) {
             content.write(position, bytes, bytes.length);
-            pending.write(position, bytes);
+            if (syncFailed && bytes.length > 0) {
+                // The medium takes whole sectors, so this write also carries what the failed sync left out of them.
+                int from = position - position % SECTOR_BYTES;
+                int until = (position + bytes.length + SECTOR_BYTES - 1) / SECTOR_BYTES * SECTOR_BYTES;
+                pending.write(from, content.read(from, until - from));
+            } else {
+                pending.write(position, bytes);
+            }
         }
 
         void truncate(int size) {
@@ -154,12 +166,14 @@ abstract sealed class SimNode {
         /** As on Linux, data that could not be written counts as clean from then on, although the medium lacks it. */
         void failSync(SimRandom random, DiskEvents events, PowerLoss how) {
             pending.lose(durable, content.size(), random, events, how.tornAnywhere());
+            syncFailed = true;
         }
 
         @Override
         void losePower(SimRandom random, DiskEvents events, PowerLoss how) {
             pending.lose(durable, content.size(), random, events, how.tornAnywhere());
             content = durable.copy();
+            syncFailed = false;
         }
     }
 }

@@ -110,6 +110,22 @@ class SimDiskTest {
         assertThat(torn).isTrue();
     }
 
+    @Property(seed = "1", tries = 50)
+    void aWriteAfterAFailedSyncStoresItsWholeSector(@ForAll long seed) throws IOException {
+        SimDisk disk = withFile(seed, "");
+        syncAll(disk);
+        try (DiskFile file = disk.openOrCreate(FILE)) {
+            file.write(0, ByteBuffer.wrap("abc".getBytes(StandardCharsets.UTF_8)));
+            disk.setFaults(new DiskFaults(0, 1000));
+            assertThatThrownBy(file::sync).isInstanceOf(IOException.class);
+            disk.setFaults(DiskFaults.NONE);
+            file.write(3, ByteBuffer.wrap("d".getBytes(StandardCharsets.UTF_8)));
+            file.sync();
+        }
+        disk.losePower();
+        assertThat(text(disk)).isEqualTo("abcd");
+    }
+
     @Test
     void losesNamesInAnyOrder() throws IOException {
         Set<Set<String>> left = new HashSet<>();
