@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The checkpointed state from which a log is opened.
  *
  * @param cleanShutdown whether the last process shut down cleanly; its open logs then end at their recovery points
+ * @param acknowledgedUnsynced whether the topic's records were acknowledged before a sync since the last clean shutdown
  * @param recoveryPoint everything below this offset was synced, including the indexes
  * @param logStartOffset the checkpointed log start offset, or 0
  * @param recoveryPoints lowers the checkpoints before a truncation takes effect
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogOpenContext(
         boolean cleanShutdown,
+        boolean acknowledgedUnsynced,
         long recoveryPoint,
         long logStartOffset,
         RecoveryPoints recoveryPoints,
@@ -26,7 +28,7 @@ public record LogOpenContext(
     /** Creates the context for the first log of its name. */
     public LogOpenContext(
             boolean cleanShutdown, long recoveryPoint, long logStartOffset, RecoveryPoints recoveryPoints) {
-        this(cleanShutdown, recoveryPoint, logStartOffset, recoveryPoints, 0, null);
+        this(cleanShutdown, false, recoveryPoint, logStartOffset, recoveryPoints, 0, null);
     }
 
     /** The durable record of a log's recovery point. */

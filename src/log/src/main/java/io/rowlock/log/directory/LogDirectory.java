@@ -275,6 +275,7 @@ public final class LogDirectory implements AutoCloseable {
             checkpoints.writeIfRemoved(partition);
             context = new LogOpenContext(
                     opened.add(partition) && cleanShutdownEpoch.isPresent(),
+                    pageCache.unsynced().contains(topicId),
                     checkpoints.recoveryPoints().get(partition),
                     checkpoints.logStarts().get(partition),
                     (recoveryPoint, logStart) ->

@@ -218,10 +218,12 @@ public final class LogRecovery {
     /**
      * The last process may have been killed in a sync that failed, before it could leave a {@link SyncFailureMarker}. The
      * kernel then treats the pages as clean. This process would sync without them, and confirm records that the disk lacks.
+     *
+     * <p>A topic that does not wait for syncs promises no such durability, and its whole last segment would be rewritten.
      */
     private void rewriteUnsyncedBatches(SegmentLoader.Loaded loaded) throws IOException {
         ActiveSegment segment = loaded.segment();
-        if (loaded.untrustedPosition() == segment.size()) {
+        if (context.acknowledgedUnsynced() || loaded.untrustedPosition() == segment.size()) {
             return;
         }
         try (DiskFile file = disk.openOrCreate(segment.file().path())) {

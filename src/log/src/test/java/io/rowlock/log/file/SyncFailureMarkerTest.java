@@ -12,6 +12,7 @@ import io.rowlock.log.PartitionLog;
 import io.rowlock.log.SyncRequest;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.directory.UnsyncedTopics;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.DiskEvent;
@@ -161,6 +162,20 @@ class SyncFailureMarkerTest {
             machine.restartProcess();
             assertHoldsAll(machine);
         }
+    }
+
+    @Test
+    void aTopicThatDoesNotWaitForSyncsIsNotRewrittenWithoutAMarker() throws IOException {
+        Machine machine = new Machine(1);
+        machine.directory.addUnsyncedTopics(UnsyncedTopics.ALL);
+        append(machine.open(), SYNCED);
+        machine.restartProcess();
+        long written = machine.disk.lastModifiedMillis(LogFiles.log(DIRECTORY, 0));
+        machine.disk.useClock(new SimClock());
+
+        assertThat(machine.open().view().logEndOffset()).isEqualTo(SYNCED);
+
+        assertThat(machine.disk.lastModifiedMillis(LogFiles.log(DIRECTORY, 0))).isEqualTo(written);
     }
 
     @Test
