@@ -128,7 +128,7 @@ final class FollowerRole implements Role {
             if (done.isDone()) {
                 return;
             }
-            if (log.rollingBack() || !hasSpace(bytes)) {
+            if (log.rollingBack() || (bytes > 0 && !hasSpace(bytes))) {
                 completeAfterDelay(done, bytes);
             } else {
                 whenConfirmed(done);
@@ -252,10 +252,10 @@ final class FollowerRole implements Role {
                 current -> {
                     LogView view = current.view();
                     long to = divergenceOffset(view, diverging);
+                    current.truncateTo(to);
                     if (to < published.get().highWatermark()) {
                         logDataLoss(to);
                     }
-                    current.truncateTo(to);
                 },
                 () -> whenConfirmed(done),
                 () -> {});
@@ -278,10 +278,10 @@ final class FollowerRole implements Role {
                 done,
                 "cannot restart the log at offset " + logStart,
                 current -> {
+                    current.truncateFullyAndStartAt(logStart);
                     if (logStart < published.get().highWatermark()) {
                         logDataLoss(logStart);
                     }
-                    current.truncateFullyAndStartAt(logStart);
                 },
                 () -> whenConfirmed(done),
                 () -> {});
@@ -317,8 +317,12 @@ final class FollowerRole implements Role {
                     return;
                 }
                 requestedLogStart = 0;
-                if (log.change(what, change)) {
+                boolean changed = log.change(what, change);
+                if (log.isUsable()) {
+                    // Also without a change: retention and checkpoints ignore a view from before the attempt.
                     publishView(Math.min(published.get().highWatermark(), log.endOffset()), true);
+                }
+                if (changed) {
                     then.run();
                 } else {
                     completeAfterDelay(done, 0);

@@ -83,6 +83,12 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
                 .isGreaterThan(view(partition().leader()).epochStartOffset());
         assertThat(partition().inSyncReplicas()).doesNotContain(former.id);
 
+        // Enough for the checkpoints, but not for appends.
+        former.fillDisk(10_000);
+        step(LONG);
+        assertThat(view(former.id).endOffset())
+                .isLessThanOrEqualTo(view(partition().leader()).epochStartOffset());
+
         former.freeDiskSpace();
         step(LONG);
         assertThat(partition().inSyncReplicas()).hasSize(3);
