@@ -90,7 +90,7 @@ final class LogTruncation {
         finish(before);
     }
 
-    /** This is the only step of a truncation that needs disk space, so it runs before any record is removed. */
+    /** This step writes data, so a full disk can reject it. It runs before any record is removed. */
     private void lowerCheckpoints(long recoveryPoint, long logStart) throws IOException {
         try {
             recoveryPoints.lowerTo(recoveryPoint, logStart);

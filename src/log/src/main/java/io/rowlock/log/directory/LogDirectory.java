@@ -58,6 +58,10 @@ public final class LogDirectory implements AutoCloseable {
     private final CaseConflicts caseConflicts;
     private final OptionalLong cleanShutdownEpoch;
     private final PageCacheMarker pageCache;
+
+    /** Unlike {@link #unsyncedTopics()}, it is not reset by {@link #markLossReported()}. */
+    private final UnsyncedTopics unsyncedAtStart;
+
     private final PartitionDirectories directories;
 
     /** Guarded by this, like all other mutable state. */
@@ -91,6 +95,7 @@ public final class LogDirectory implements AutoCloseable {
         this.id = id;
         this.cleanShutdownEpoch = cleanShutdownEpoch;
         this.pageCache = pageCache;
+        this.unsyncedAtStart = pageCache.unsynced();
         this.journal = Journal.off(environment, root);
         this.checkpoints = LogCheckpoints.load(disk, root);
         this.spare = SpareSpace.open(disk, root);
@@ -275,7 +280,7 @@ public final class LogDirectory implements AutoCloseable {
             checkpoints.writeIfRemoved(partition);
             context = new LogOpenContext(
                     opened.add(partition) && cleanShutdownEpoch.isPresent(),
-                    pageCache.unsynced().contains(topicId),
+                    unsyncedAtStart.contains(topicId),
                     checkpoints.recoveryPoints().get(partition),
                     checkpoints.logStarts().get(partition),
                     (recoveryPoint, logStart) ->

@@ -332,18 +332,28 @@ public final class LogRecovery {
         staleTransactionIndexes.clear();
         unsynced.clear();
         setEpochs(LeaderEpochs.NONE);
-        Recovered empty = createEmpty(logStart);
+        try {
+            Recovered empty = createEmpty(logStart);
+            deleteSegments(bases);
+            return empty;
+        } catch (DiskFullException e) {
+            // A node must start on a full disk, where only the old segments can make room for the new one.
+            deleteSegments(bases);
+            return createEmpty(logStart);
+        }
+    }
+
+    private void deleteSegments(List<Long> bases) throws IOException {
         for (long base : bases) {
             deleteSegment(base);
         }
-        return empty;
     }
 
     private Recovered createEmpty(long logStart) throws IOException {
         ActiveSegment active = new ActiveSegment(environment, directory, logStart);
         active.createFiles();
         if (logStart > 0) {
-            // The recovery point moves to the log start offset, so a clean shutdown would sync nothing.
+            // The log counts as fully synced, so a clean shutdown would not make the new name durable.
             disk.syncDirectory(directory);
         }
         setEpochs(epochsOf(logStart, logStart));

@@ -16,7 +16,7 @@ final class DeletedSegment {
     }
 
     private final Segment segment;
-    private State state = State.ORIGINAL_NAMES;
+    private volatile State state = State.ORIGINAL_NAMES;
 
     /** Takes over the log's file reference. The segment must be marked as deleted. */
     DeletedSegment(Segment segment) {
@@ -72,7 +72,8 @@ final class DeletedSegment {
         }
     }
 
-    synchronized boolean isFinished() {
+    /** Takes no lock, because the owner must not wait for a pool thread that syncs or deletes. */
+    boolean isFinished() {
         return state == State.FINISHED;
     }
 }

@@ -84,6 +84,18 @@ class RemovedRecordsTest {
     }
 
     @Test
+    void recoveryEmptiesALogOnADiskWithoutRoomForAFileName() throws IOException {
+        appendAndCheckpoint(2);
+        directory.raiseLogStarts(List.of(new LogStartUpdate(PARTITION, 6, log.truncationCount())));
+        disk.refuseNamesWhenFull();
+        disk.setCapacity(disk.usedBytes());
+
+        losePower();
+
+        assertThat(log.view().logEndOffset()).isEqualTo(6);
+    }
+
+    @Test
     void aLogThatRecoveryEmptiedOpensAfterUnsyncedRollsAndAPowerLoss() throws IOException {
         for (int seed = 0; seed < POWER_LOSSES; seed++) {
             create(seed);

@@ -168,8 +168,11 @@ class SyncFailureMarkerTest {
     void aTopicThatDoesNotWaitForSyncsIsNotRewrittenWithoutAMarker() throws IOException {
         Machine machine = new Machine(1);
         machine.directory.addUnsyncedTopics(UnsyncedTopics.ALL);
-        append(machine.open(), SYNCED);
-        machine.restartProcess();
+        PartitionLog log = machine.open();
+        append(log, SYNCED);
+        Objects.requireNonNull(log.captureSync()).run();
+        machine.restartMachine();
+        machine.directory.markLossReported();
         long written = machine.disk.lastModifiedMillis(LogFiles.log(DIRECTORY, 0));
         machine.disk.useClock(new SimClock());
 
