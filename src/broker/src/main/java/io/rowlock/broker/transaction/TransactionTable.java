@@ -2,6 +2,7 @@ package io.rowlock.broker.transaction;
 
 import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.group.queue.OperationQueue;
+import io.rowlock.broker.group.queue.StoreOperation;
 import io.rowlock.broker.group.store.ProducerEpochs;
 import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionState;
@@ -101,6 +102,8 @@ final class TransactionTable {
         TransactionSnapshot after = transition.state();
         if (transition.action() == Transition.Action.ALLOCATE_PRODUCER_ID) {
             applyWithNewProducerId(request);
+        } else if (after == null && transition.error() == ErrorCode.INVALID_PRODUCER_ID_MAPPING) {
+            rejectUnknownId(request);
         } else if (after == null) {
             request.respond(TransactionResult.of(transition, slotEpoch));
         } else if (!shared.quota().admits(before, after)) {
@@ -116,6 +119,16 @@ final class TransactionTable {
             target.waiters.add(new TransactionEntry.Waiter(
                     request, transition.action(), TransactionResult.of(transition, slotEpoch), target.version));
             advance(target);
+        }
+    }
+
+    private void rejectUnknownId(TransactionEntry.Request request) {
+        UnknownIdOperation check = new UnknownIdOperation(
+                request, shard.slotOf(request.transactionalId()), request.receivedNanos() + STORE_WAIT_NANOS);
+        if (shard.queue().offer(check)) {
+            scheduleCheck();
+        } else {
+            check.fail(OperationQueue.TRY_AGAIN);
         }
     }
 
@@ -262,6 +275,9 @@ final class TransactionTable {
                 abort(entry.current, entry.abortRequested);
             }
             advance(entry);
+        }
+        if (shard.queue().expire(now) != StoreOperation.NO_DEADLINE) {
+            scheduleCheck();
         }
         metrics.update(active, now);
         abortRequests.pollIfDue(active, now);

@@ -228,6 +228,28 @@ class TransactionFaultsTest {
         assertThat(submit("t", new End(7, epoch, true, false))).containsExactly(ErrorCode.NOT_COORDINATOR);
     }
 
+    /** The successor may have created the id. */
+    @Test
+    void aReplacedCoordinatorDoesNotReportAnIdAsUnknown() {
+        Add add = new Add(8, EPOCH, List.of(PARTITION));
+        assertThat(submit("new", add)).containsExactly(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+        node.elapse(Duration.ofSeconds(7));
+        assertThat(node.takeOver(2)).isNotEmpty();
+        assertThat(submit("new", add)).containsExactly(ErrorCode.NOT_COORDINATOR);
+    }
+
+    @Test
+    void requestsForAnUnknownIdAreRetriableWhileTheStoreIsDown() {
+        node.store.line = FaultyGroupStore.Line.CUT;
+        node.store.control = FaultyGroupStore.Line.CUT;
+        Add add = new Add(8, EPOCH, List.of(PARTITION));
+        List<ErrorCode> sent = submit("new", add);
+        List<ErrorCode> queued = submit("new", add);
+        node.elapse(Duration.ofSeconds(4));
+        assertThat(sent).containsExactly(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+        assertThat(queued).containsExactly(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+    }
+
     @Test
     void aTimeoutAbortsAndExpiryMakesRoomForAnotherId() {
         Init init = new Init(1, -1, (short) -1);
