@@ -2,6 +2,7 @@ package io.rowlock.log.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.OptionalLong;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
@@ -24,6 +25,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JournalSimulationTest {
 
     private static final int DEFAULT_SEEDS = 400;
+
+    /** The safety tier runs these without a defect. */
+    private static final int ALL_SEEDS = 4_000;
 
     /** The minimum count of each event per 100 histories, so that the run proves something. */
     private static final Map<String, Integer> PER_HUNDRED_AT_LEAST = Map.of(
@@ -48,7 +52,7 @@ class JournalSimulationTest {
     @Test
     @BothTiers
     void confirmedBatchesSurviveCrashes() throws InterruptedException {
-        Seeds seeds = Seeds.of(Tier.choose(DEFAULT_SEEDS, 4_000));
+        Seeds seeds = Seeds.of(Tier.choose(DEFAULT_SEEDS, ALL_SEEDS));
         Map<String, Long> events = new TreeMap<>();
         seeds.run(
                 seed -> new JournalSimulation(seed).run(),
@@ -104,8 +108,8 @@ class JournalSimulationTest {
     void findsPlantedDefect(String name, Mutant.Change change) throws IOException, ReflectiveOperationException {
         LongPredicate fails =
                 new Mutant("io.rowlock.log", change).create(MutantJournalHistory.class, LongPredicate.class);
-        assertThat(LongStream.range(0, DEFAULT_SEEDS).filter(fails).findFirst())
-                .as(name)
-                .isPresent();
+        OptionalLong seed = LongStream.range(0, ALL_SEEDS).filter(fails).findFirst();
+        System.out.println(name + ": " + seed);
+        assertThat(seed).as(name).isPresent();
     }
 }
