@@ -88,7 +88,7 @@ enum PlantedBug {
                             + " || error == ErrorCode.NOT_LEADER_OR_FOLLOWER")),
     LATE_WRITE_AFTER_AN_ABORT(
             SeededTransactions.class,
-            24,
+            171,
             new Change(
                     "transaction.state.TransactionMachine",
                     "included ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE",
@@ -103,13 +103,10 @@ enum PlantedBug {
     ABORT_COMMITS_OFFSETS(
             SeededTransactions.class,
             1,
-            new Change(
-                    "group.store.InMemoryTransactionStore",
-                    "decided.state().isCommit() && !offset.superseded()",
-                    "!offset.superseded()")),
+            new Change("group.store.InMemoryTransactionStore", "if (decided.state().isCommit()", "if (true")),
     DELAYED_V1_MARKER_ENDS_THE_NEXT_TRANSACTION(
             SeededTransactions.class,
-            27,
+            44,
             new Change(
                     "partition.LeaderTransactions",
                     "marker.transactionNumber() < current.transactionNumber()",
