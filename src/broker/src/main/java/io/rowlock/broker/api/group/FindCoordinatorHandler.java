@@ -60,7 +60,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
             ResponseSizeBudget budget = new ResponseSizeBudget();
             reply.accept(new FindCoordinatorResponse()
                     .setCoordinators(request.coordinatorKeys().stream()
-                            .distinct()
                             .map(key -> find(context, request.keyType(), key, budget))
                             .toList()));
             return;

@@ -237,6 +237,16 @@ class OffsetHandlersTest {
     }
 
     @Test
+    void aRepeatedKeyHasAnEntryForEachOccurrenceAsInKafka() {
+        FindCoordinatorRequest request = new FindCoordinatorRequest().setCoordinatorKeys(List.of("g", "h", "g"));
+        FindCoordinatorResponse found =
+                connection(4).answer(new FindCoordinatorHandler(coordinator, metadata::image), request);
+        assertThat(found.coordinators())
+                .extracting(FindCoordinatorResponse.Coordinator::key)
+                .containsExactly("g", "h", "g");
+    }
+
+    @Test
     void aCoordinatorIsNotFoundWhereItHasLostTheSlot() {
         CompletionStage<Void> started = coordinator.start(new SingleNodeCluster(1, brokerEpoch + 1));
         owner.runAll();
