@@ -235,7 +235,10 @@ final class SimTransactionalProducer {
             world.events.count("requests rejected after a transaction timeout");
         } else if ((fencing || error == ErrorCode.INVALID_PRODUCER_ID_MAPPING) && application.mayBeFenced(this)) {
             world.events.count("requests of zombies rejected");
-        } else if (error == ErrorCode.INVALID_PRODUCER_ID_MAPPING && isRetired()) {
+        } else if (isRetired()
+                && (error == ErrorCode.INVALID_PRODUCER_ID_MAPPING
+                        || (error == ErrorCode.PRODUCER_FENCED && request.equals("InitProducerId")))) {
+            // Its InitProducerId creates the id again. If the response is lost, the retry looks like a zombie's.
             world.events.count("requests of retired producers rejected");
         } else if (error != ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
                 || IntStream.range(0, sequences.length).noneMatch(cluster::wasGivenUp)) {

@@ -110,6 +110,19 @@ class TransactionMachineTest {
         assertThat(state.producer().epoch()).isEqualTo((short) 2);
     }
 
+    /**
+     * After a restore or an expiry, the id is unknown. As in Kafka, the row does not record the producer id in the request.
+     * The client chooses it, and could name another user's producer.
+     */
+    @Test
+    void aRepeatedRequestThatCreatedTheIdAgainIsFenced() {
+        state = state.finished(TransactionState.DEAD, 0);
+        accepts(new Init(1_000, 7, E0));
+        assertThat(state.producer()).isEqualTo(ProducerEpochs.first(8));
+        rejects(new Init(1_000, 7, E0), ErrorCode.PRODUCER_FENCED);
+        accepts(NEW_PRODUCER);
+    }
+
     @Test
     void aProducerBumpsItsOwnEpochOnceAndRecoversFromATimeout() {
         rejects(new Init(1_001, 7, E0), ErrorCode.INVALID_TRANSACTION_TIMEOUT);
