@@ -632,6 +632,8 @@
         <test.tier>safety</test.tier>
         <test.groups>(safety | both-tiers) &amp; !long</test.groups>
         <simulation.jit.level>4</simulation.jit.level>
+        <!-- In this order the slowest system tests start early, and only one test waits for the build of each release. -->
+        <surefire.runOrder>alphabetical</surefire.runOrder>
       </properties>
     </profile>
 
