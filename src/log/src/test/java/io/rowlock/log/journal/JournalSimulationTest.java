@@ -2,7 +2,6 @@ package io.rowlock.log.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.OptionalLong;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
@@ -11,6 +10,7 @@ import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
