@@ -12,10 +12,10 @@ import java.util.List;
 /** A release's runnable node, built from the git history. */
 public final class ReleasedNode {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
-    /** The first release has no profile {@code quickly}, and needs its own options to skip tests and lint. */
+    /** The first release has no profile {@code quickly}. It needs {@code skipTests}, and its pom always runs Error Prone. */
     private static final String BUILD = "git -C \"$1\" archive \"$2\" | tar -x -C \"$3\" && cd \"$3\""
-            + " && MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -Dquickly -DskipTests"
-            + " -Dlint.warnings=-nowarn -Dlint.errorprone=-Xlint:none -pl src/node -am package";
+            + " && sed -i '/<arg>-Xplugin:ErrorProne/d' pom.xml"
+            + " && MAVEN_OPTS=-XX:TieredStopAtLevel=1 mvn -B -Dquickly -DskipTests -pl src/node -am package";
 
     private ReleasedNode() {}
 
