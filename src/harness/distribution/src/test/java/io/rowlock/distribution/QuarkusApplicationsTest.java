@@ -60,7 +60,9 @@ class QuarkusApplicationsTest {
         String log = test(
                 "secured", EXTENSION, "io.quarkus:quarkus-tls-registry:compile", "io.rowlock:rowlock-embedded:test");
 
-        assertThat(log).doesNotContain(DEV_SERVICE_STARTED);
+        // Quarkus starts Dev Services before test resources. Only the resource's broker has TLS, so its address has
+        // won.
+        assertThat(log).containsOnlyOnce(DEV_SERVICE_STARTED).contains("kafka.tls-configuration-name");
     }
 
     /**
