@@ -8,6 +8,7 @@ import static io.rowlock.broker.api.authorization.Rules.perItem;
 import static io.rowlock.broker.api.authorization.Rules.redacting;
 import static io.rowlock.broker.api.authorization.Rules.topicName;
 import static io.rowlock.broker.api.authorization.Rules.whole;
+import static io.rowlock.broker.api.authorization.Rules.withTopicIds;
 import static io.rowlock.broker.security.acl.AclOperation.DELETE;
 import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
 import static io.rowlock.broker.security.acl.AclOperation.READ;
@@ -40,12 +41,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Authorizes the APIs of committed offsets, which need rights on both the group and the topics. */
 public final class OffsetAuthorization {
 
     private static final int FETCH_GROUP_ERROR_VERSION = 2;
     private static final int BATCHED_FETCH_VERSION = 8;
+
+    private static final int TOPIC_ID_VERSION = 10;
 
     private OffsetAuthorization() {}
 
@@ -55,13 +59,17 @@ public final class OffsetAuthorization {
                 (access, request) -> checkGroup(access, READ, request.groupId()),
                 (request, error) ->
                         new OffsetCommitResponse().setTopics(map(request.topics(), topic -> failed(topic, error))));
-        AuthorizationRule<OffsetCommitRequest, OffsetCommitResponse> topics = perItem(
-                OffsetCommitRequest::topics,
-                OffsetCommitRequest::setTopics,
-                OffsetCommitResponse::topics,
-                OffsetCommitResponse::setTopics,
-                (access, topic) -> checkTopic(access, READ, image.get(), topic.topicId(), topic.name()),
-                OffsetAuthorization::failed);
+        AuthorizationRule<OffsetCommitRequest, OffsetCommitResponse> topics = withTopicIds(
+                TOPIC_ID_VERSION,
+                byId -> perItem(
+                        OffsetCommitRequest::topics,
+                        OffsetCommitRequest::setTopics,
+                        OffsetCommitResponse::topics,
+                        OffsetCommitResponse::setTopics,
+                        (access, topic) -> byId
+                                ? checkTopic(access, READ, image.get(), topic.topicId())
+                                : checkTopic(access, READ, topic.name()),
+                        OffsetAuthorization::failed));
         return both(group, topics);
     }
 
@@ -103,7 +111,7 @@ public final class OffsetAuthorization {
             Supplier<MetadataImage> image) {
         return (context, request, reply, handler) -> (context.apiVersion() < BATCHED_FETCH_VERSION
                         ? oneGroup(context.apiVersion(), request.topics() == null)
-                        : manyGroups(image, request))
+                        : manyGroups(image, request, context.apiVersion() >= TOPIC_ID_VERSION))
                 .apply(context, request, reply, handler);
     }
 
@@ -144,7 +152,7 @@ public final class OffsetAuthorization {
     }
 
     private static AuthorizationRule<OffsetFetchRequest, OffsetFetchResponse> manyGroups(
-            Supplier<MetadataImage> image, OffsetFetchRequest request) {
+            Supplier<MetadataImage> image, OffsetFetchRequest request, boolean byId) {
         Set<String> withAllTopics = request.groups().stream()
                 .filter(group -> group.topics() == null)
                 .map(OffsetFetchRequestGroup::groupId)
@@ -163,21 +171,23 @@ public final class OffsetAuthorization {
             for (OffsetFetchResponseGroup group : response.groups()) {
                 boolean allTopics = withAllTopics.contains(group.groupId());
                 group.setTopics(group.topics().stream()
-                        .filter(topic -> !allTopics || isVisible(access, now, topic))
-                        .map(topic -> redact(access, now, topic))
+                        .filter(topic ->
+                                !allTopics || isVisible(access, byId ? topicName(now, topic.topicId()) : topic.name()))
+                        .map(topic -> redact(
+                                topic,
+                                byId
+                                        ? checkTopic(access, DESCRIBE, now, topic.topicId())
+                                        : checkTopic(access, DESCRIBE, topic.name())))
                         .toList());
             }
         }));
     }
 
-    private static boolean isVisible(Access access, MetadataImage image, OffsetFetchResponseTopics topic) {
-        String name = topicName(image, topic.topicId(), topic.name());
+    private static boolean isVisible(Access access, @Nullable String name) {
         return name != null && access.permits(DESCRIBE, ResourceType.TOPIC, name);
     }
 
-    private static OffsetFetchResponseTopics redact(
-            Access access, MetadataImage image, OffsetFetchResponseTopics topic) {
-        ErrorCode error = checkTopic(access, DESCRIBE, image, topic.topicId(), topic.name());
+    private static OffsetFetchResponseTopics redact(OffsetFetchResponseTopics topic, ErrorCode error) {
         return error == ErrorCode.NONE
                 ? topic
                 : topic.setPartitions(map(

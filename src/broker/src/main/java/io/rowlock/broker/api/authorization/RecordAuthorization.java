@@ -5,6 +5,7 @@ import static io.rowlock.broker.api.authorization.Rules.checkTransactionalId;
 import static io.rowlock.broker.api.authorization.Rules.map;
 import static io.rowlock.broker.api.authorization.Rules.perItem;
 import static io.rowlock.broker.api.authorization.Rules.whole;
+import static io.rowlock.broker.api.authorization.Rules.withTopicIds;
 import static io.rowlock.broker.security.acl.AclOperation.CLUSTER_ACTION;
 import static io.rowlock.broker.security.acl.AclOperation.DELETE;
 import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
@@ -47,16 +48,22 @@ import java.util.function.Supplier;
 /** Authorizes the APIs that write, read and delete records. */
 public final class RecordAuthorization {
 
+    private static final int PRODUCE_TOPIC_ID_VERSION = 13;
+
     private RecordAuthorization() {}
 
     public static AuthorizationRule<ProduceRequest, ProduceResponse> produce(Supplier<MetadataImage> image) {
-        AuthorizationRule<ProduceRequest, ProduceResponse> topics = perItem(
-                ProduceRequest::topicData,
-                ProduceRequest::setTopicData,
-                ProduceResponse::responses,
-                ProduceResponse::setResponses,
-                (access, topic) -> checkTopic(access, WRITE, image.get(), topic.topicId(), topic.name()),
-                RecordAuthorization::failed);
+        AuthorizationRule<ProduceRequest, ProduceResponse> topics = withTopicIds(
+                PRODUCE_TOPIC_ID_VERSION,
+                byId -> perItem(
+                        ProduceRequest::topicData,
+                        ProduceRequest::setTopicData,
+                        ProduceResponse::responses,
+                        ProduceResponse::setResponses,
+                        (access, topic) -> byId
+                                ? checkTopic(access, WRITE, image.get(), topic.topicId())
+                                : checkTopic(access, WRITE, topic.name()),
+                        RecordAuthorization::failed));
         return (context, request, reply, handler) -> {
             String id = request.transactionalId();
             ErrorCode error = id == null ? ErrorCode.NONE : checkTransactionalId(context.access(), WRITE, id);

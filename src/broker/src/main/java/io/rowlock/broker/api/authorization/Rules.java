@@ -109,19 +109,25 @@ final class Rules {
                 : ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     }
 
-    /** Checks a topic by id, or by name if the id is zero. An unknown id fails here, because the handler's image may be newer. */
-    static ErrorCode checkTopic(Access access, AclOperation operation, MetadataImage image, UUID id, String name) {
-        String resolved = topicName(image, id, name);
-        return resolved == null ? ErrorCode.UNKNOWN_TOPIC_ID : checkTopic(access, operation, resolved);
+    /** Checks a topic by id. An unknown id fails here, because the handler's image may be newer. */
+    static ErrorCode checkTopic(Access access, AclOperation operation, MetadataImage image, UUID id) {
+        String name = topicName(image, id);
+        return name == null ? ErrorCode.UNKNOWN_TOPIC_ID : checkTopic(access, operation, name);
     }
 
-    /** Returns the name of the topic with that id, {@code name} if the id is zero, or null if the id is unknown. */
-    static @Nullable String topicName(MetadataImage image, UUID id, String name) {
-        if (!isSet(id)) {
-            return name;
-        }
+    /** Returns null if the id is unknown. */
+    static @Nullable String topicName(MetadataImage image, UUID id) {
         TopicInfo topic = image.topic(id);
         return topic == null ? null : topic.name();
+    }
+
+    /** Creates the rule of an API whose later versions have topic ids instead of names. */
+    static <Q extends ApiMessage, R extends ApiMessage> AuthorizationRule<Q, R> withTopicIds(
+            int firstVersion, Function<Boolean, AuthorizationRule<Q, R>> rule) {
+        AuthorizationRule<Q, R> byName = rule.apply(false);
+        AuthorizationRule<Q, R> byId = rule.apply(true);
+        return (context, request, reply, handler) ->
+                (context.apiVersion() >= firstVersion ? byId : byName).apply(context, request, reply, handler);
     }
 
     static boolean isSet(UUID id) {

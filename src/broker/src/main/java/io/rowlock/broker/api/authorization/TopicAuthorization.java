@@ -105,7 +105,7 @@ public final class TopicAuthorization {
         if ((name != null) == isSet(topic.topicId())) {
             return ErrorCode.INVALID_REQUEST;
         }
-        String resolved = name != null ? name : topicName(image, topic.topicId(), "");
+        String resolved = name != null ? name : topicName(image, topic.topicId());
         return resolved == null ? ErrorCode.UNKNOWN_TOPIC_ID : checkDeletion(access, image, resolved);
     }
 

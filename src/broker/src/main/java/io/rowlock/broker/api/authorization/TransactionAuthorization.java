@@ -8,6 +8,7 @@ import static io.rowlock.broker.api.authorization.Rules.map;
 import static io.rowlock.broker.api.authorization.Rules.perItem;
 import static io.rowlock.broker.api.authorization.Rules.redacting;
 import static io.rowlock.broker.api.authorization.Rules.whole;
+import static io.rowlock.broker.api.authorization.Rules.withTopicIds;
 import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
 import static io.rowlock.broker.security.acl.AclOperation.READ;
 import static io.rowlock.broker.security.acl.AclOperation.WRITE;
@@ -35,6 +36,8 @@ import java.util.function.Supplier;
 /** Authorizes the APIs of transactions. */
 public final class TransactionAuthorization {
 
+    private static final int COMMIT_TOPIC_ID_VERSION = 6;
+
     private TransactionAuthorization() {}
 
     public static AuthorizationRule<AddOffsetsToTxnRequest, AddOffsetsToTxnResponse> addOffsets() {
@@ -55,13 +58,17 @@ public final class TransactionAuthorization {
                 (access, request) -> checkIdAndGroup(access, request.transactionalId(), request.groupId()),
                 (request, error) ->
                         new TxnOffsetCommitResponse().setTopics(map(request.topics(), topic -> failed(topic, error))));
-        AuthorizationRule<TxnOffsetCommitRequest, TxnOffsetCommitResponse> topics = perItem(
-                TxnOffsetCommitRequest::topics,
-                TxnOffsetCommitRequest::setTopics,
-                TxnOffsetCommitResponse::topics,
-                TxnOffsetCommitResponse::setTopics,
-                (access, topic) -> checkTopic(access, READ, image.get(), topic.topicId(), topic.name()),
-                TransactionAuthorization::failed);
+        AuthorizationRule<TxnOffsetCommitRequest, TxnOffsetCommitResponse> topics = withTopicIds(
+                COMMIT_TOPIC_ID_VERSION,
+                byId -> perItem(
+                        TxnOffsetCommitRequest::topics,
+                        TxnOffsetCommitRequest::setTopics,
+                        TxnOffsetCommitResponse::topics,
+                        TxnOffsetCommitResponse::setTopics,
+                        (access, topic) -> byId
+                                ? checkTopic(access, READ, image.get(), topic.topicId())
+                                : checkTopic(access, READ, topic.name()),
+                        TransactionAuthorization::failed));
         return both(ids, topics);
     }
 

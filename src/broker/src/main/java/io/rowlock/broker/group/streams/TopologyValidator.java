@@ -30,8 +30,8 @@ final class TopologyValidator {
         Set<String> read = new HashSet<>();
         for (Subtopology subtopology : topology.subtopologies()) {
             String id = subtopology.subtopologyId();
-            if (id.isEmpty() || id.length() > ID_LENGTH_MAX) {
-                throw invalid("A subtopology id must have 1 to " + ID_LENGTH_MAX + " characters, but one has "
+            if (id.length() > ID_LENGTH_MAX) {
+                throw invalid("A subtopology id may have up to " + ID_LENGTH_MAX + " characters, but one has "
                         + id.length() + ".");
             }
             if (!ids.add(id)) {

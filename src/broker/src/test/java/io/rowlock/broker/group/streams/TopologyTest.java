@@ -113,7 +113,7 @@ class TopologyTest {
         List<TopicInfo> loop = List.of(internal("r", 0));
         return Stream.of(
                 arguments("the limit is 1048576", topology(reading("0", many))),
-                arguments("1 to 255 characters", topology(reading("0".repeat(256), "a"))),
+                arguments("up to 255 characters", topology(reading("0".repeat(256), "a"))),
                 arguments("have the id 0", topology(reading("0", "a"), reading("0", "b"))),
                 arguments("read topic a", topology(reading("0", "a"), reading("1", "a"))),
                 arguments("reads no topic", topology(reading("0"))),

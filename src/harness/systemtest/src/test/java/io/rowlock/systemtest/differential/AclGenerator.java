@@ -78,6 +78,13 @@ final class AclGenerator {
         return generator.sequence;
     }
 
+    /** The requests, from users that have all rights on groups and transactional ids, and none on topics. */
+    static List<Request> withoutTopicRights(List<Request> requests) {
+        Map<String, Object> acls = allowAll(Stream.of(ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID));
+        Request grant = new Request(ApiKeys.CREATE_ACLS, (short) 3, SUPER_USER, "", false, acls);
+        return Stream.concat(Stream.of(grant), requests.stream()).toList();
+    }
+
     static Request describeAll() {
         return new Request(ApiKeys.DESCRIBE_ACLS, (short) 3, SUPER_USER, "", false, ANY_ACL);
     }
@@ -99,9 +106,11 @@ final class AclGenerator {
     private void grantAll() {
         List<ResourceType> types = List.of(ResourceType.TOPIC, ResourceType.GROUP, ResourceType.TRANSACTIONAL_ID);
         int omitted = chance.below(2 * types.size());
-        List<?> acls = types.stream()
-                .filter(type -> types.indexOf(type) != omitted)
-                .map(type -> Map.of(
+        add(ApiKeys.CREATE_ACLS, SUPER_USER, allowAll(types.stream().filter(type -> types.indexOf(type) != omitted)));
+    }
+
+    private static Map<String, Object> allowAll(Stream<ResourceType> types) {
+        List<?> acls = types.map(type -> Map.of(
                         "resource_type", type.code(),
                         "resource_name", "*",
                         "resource_pattern_type", PatternType.LITERAL.code(),
@@ -110,7 +119,7 @@ final class AclGenerator {
                         "operation", AclOperation.ALL.code(),
                         "permission_type", AclPermissionType.ALLOW.code()))
                 .toList();
-        add(ApiKeys.CREATE_ACLS, SUPER_USER, Map.of("creations", acls));
+        return Map.of("creations", acls);
     }
 
     private void createAcls(int count) {

@@ -93,6 +93,8 @@ class DifferentialTest {
             ServedVersions versions = ServedVersions.of(pair.kafka(), pair.rowlock());
             assertThat(findings(run, KnownDifferences.denied())).isEmpty();
             assertThat(run.accepted().keySet()).containsAll(differences(AcceptedDifference::needsAuthorization));
+            assertThat(findings(run, AclGenerator.withoutTopicRights(EdgeCases.withZeroTopicId())))
+                    .isEmpty();
             check(run, FIRST, AclGenerator.withoutRights(FIRST, versions, Generator.everyVersion(FIRST, versions)));
             check(
                     run,

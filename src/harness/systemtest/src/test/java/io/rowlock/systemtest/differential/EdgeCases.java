@@ -32,7 +32,32 @@ final class EdgeCases {
         for (Object group : List.of(Ref.group("g0"), Ref.group("nul\0"), "")) {
             sequence.addAll(commitAndFetch(group));
         }
+        sequence.addAll(withZeroTopicId());
         return sequence;
+    }
+
+    /** In these versions a topic has only an id, and no topic has the zero id. */
+    static List<Request> withZeroTopicId() {
+        Object group = Ref.group("g0");
+        List<Object> topics = List.of(Map.of("partitions", List.of(Map.of())));
+        return List.of(
+                request(ApiKeys.PRODUCE, 13, produce("t0", -1).body()),
+                request(ApiKeys.FETCH, 17, Map.of("topics", topics)),
+                request(ApiKeys.OFFSET_COMMIT, 10, Map.of("group_id", group, "topics", topics)),
+                request(
+                        ApiKeys.TXN_OFFSET_COMMIT,
+                        6,
+                        Map.of("transactional_id", Ref.transaction("x0"), "group_id", group, "topics", topics)),
+                request(
+                        ApiKeys.OFFSET_FETCH,
+                        10,
+                        Map.of(
+                                "groups",
+                                List.of(Map.of(
+                                        "group_id",
+                                        group,
+                                        "topics",
+                                        List.of(Map.of("partition_indexes", List.of(0))))))));
     }
 
     private static List<Request> withTimeout(int timeoutMs) {

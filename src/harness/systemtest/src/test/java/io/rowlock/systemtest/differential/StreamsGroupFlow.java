@@ -58,6 +58,7 @@ final class StreamsGroupFlow {
                 Ref.group("g1"),
                 "topology",
                 topology("source_topics", List.of(Ref.topic("t2"))));
+        script.join("e", JOIN, "group_id", Ref.group("g2"), "topology", topology("subtopology_id", ""));
         return script.sequence();
     }
 
