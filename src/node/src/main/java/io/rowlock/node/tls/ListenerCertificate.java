@@ -12,22 +12,26 @@ import io.rowlock.node.config.InvalidConfigException;
 import io.rowlock.node.config.TlsSettings;
 import io.rowlock.ports.Clock;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The certificate that one listener currently serves. Thread-safe. */
 final class ListenerCertificate {
     private static final System.Logger LOG = System.getLogger(ListenerCertificate.class.getName());
 
-    private record Loaded(String fingerprint, Instant expiry, SslContext server, SslContext client) {}
+    private record Loaded(String fingerprint, TlsMaterial material, SslContext server, SslContext client) {}
 
     private final String listener;
     private final TlsSettings settings;
     private final TlsFiles files;
     private final TlsContexts contexts;
     private final Clock clock;
+    private final Set<X509Certificate> loggedIssuers = new HashSet<>();
     private volatile Loaded loaded;
     private @Nullable String loggedFailure;
     private boolean loggedExpiry;
@@ -61,7 +65,7 @@ final class ListenerCertificate {
     }
 
     Instant expiry() {
-        return loaded.expiry();
+        return loaded.material().nextExpiry(now());
     }
 
     /** Switches to the files' content if it has changed and is usable. Logs each problem once. Blocks. */
@@ -83,6 +87,7 @@ final class ListenerCertificate {
                                 + settings.prefix() + ".* are unusable: " + failure);
             }
         }
+        warnOfExpiredIssuers(loaded.material());
         if (!loggedExpiry && now().isAfter(expiry())) {
             loggedExpiry = true;
             LOG.log(
@@ -99,12 +104,26 @@ final class ListenerCertificate {
             // The JDK's default would accept any publicly issued certificate.
             throw new GeneralSecurityException("client-auth needs a trust-store");
         }
-        Loaded next = new Loaded(fingerprint, material.expiry(), contexts.server(material), contexts.client(material));
+        Loaded next = new Loaded(fingerprint, material, contexts.server(material), contexts.client(material));
         LOG.log(
                 INFO,
                 "Listener " + listener + " uses the certificate " + material + ", valid until " + material.expiry()
                         + ", with TLS from " + contexts.describe(material));
+        loggedIssuers.clear();
+        warnOfExpiredIssuers(material);
         return next;
+    }
+
+    private void warnOfExpiredIssuers(TlsMaterial material) {
+        for (X509Certificate issuer : material.expiredIssuers(now())) {
+            if (loggedIssuers.add(issuer)) {
+                LOG.log(
+                        WARNING,
+                        "The chain of listener " + listener + " has the certificate " + issuer.getSubjectX500Principal()
+                                + ", which expired at " + issuer.getNotAfter().toInstant()
+                                + ". Clients that need it will reject the chain: remove or replace it");
+            }
+        }
     }
 
     private Instant now() {

@@ -22,22 +22,33 @@ record TlsMaterial(
         List<X509Certificate> chain,
         @Nullable TrustManagerFactory trust) {
 
-    /** Returns when the first certificate of the chain expires. */
+    /** Returns when the key's own certificate expires. */
     Instant expiry() {
-        return firstToExpire().getNotAfter().toInstant();
+        return chain.get(0).getNotAfter().toInstant();
     }
 
-    private X509Certificate firstToExpire() {
+    /** Returns when the next certificate of the chain expires. It ignores issuers that have expired already. */
+    Instant nextExpiry(Instant now) {
         return chain.stream()
-                .min(Comparator.comparing(X509Certificate::getNotAfter))
-                .orElseThrow();
+                .map(certificate -> certificate.getNotAfter().toInstant())
+                .filter(end -> end.isAfter(now) && end.isBefore(expiry()))
+                .min(Comparator.naturalOrder())
+                .orElse(expiry());
+    }
+
+    /** Clients can do without an expired issuer if they trust a certificate before it, as with a cross-signed root. */
+    List<X509Certificate> expiredIssuers(Instant now) {
+        return chain.stream()
+                .skip(1)
+                .filter(issuer -> now.isAfter(issuer.getNotAfter().toInstant()))
+                .toList();
     }
 
     /** @throws GeneralSecurityException if clients would reject every handshake at that time */
     void verify(Instant now) throws GeneralSecurityException {
         if (now.isAfter(expiry())) {
             throw new GeneralSecurityException(
-                    "the certificate " + firstToExpire().getSubjectX500Principal() + " expired at " + expiry());
+                    "the certificate " + chain.get(0).getSubjectX500Principal() + " expired at " + expiry());
         }
         Instant start = chain.get(0).getNotBefore().toInstant();
         if (now.isBefore(start)) {
