@@ -3,12 +3,37 @@ package io.rowlock.node.registry;
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.RequestGateway;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Decodes keys and values in Confluent's wire format: a zero byte, a schema id of 4 bytes, and the payload. */
 public interface RecordDecoder {
 
     /** @param schemaType {@code AVRO}, {@code PROTOBUF} or {@code JSON} */
     record Decoded(int schemaId, String schemaType, String json) {}
+
+    /** The keys or the values of a topic. */
+    record Field(String topic, boolean isKey) {
+
+        /**
+         * Whether bytes of this length that start with a schema's id are likely to have that schema. One or two plain numbers
+         * often start with four zero bytes and a small one, so they need a schema of this topic. Other lengths may be copies from
+         * another topic.
+         *
+         * @param subjects the subjects that have the schema
+         */
+        boolean mayHave(Stream<String> subjects, int length) {
+            boolean mayBeNumbers =
+                    length == Long.BYTES || length == Long.BYTES + Integer.BYTES || length == 2 * Long.BYTES;
+            return !mayBeNumbers || subjects.anyMatch(this::isSubject);
+        }
+
+        /** A subject is named after the topic and the field. For values, the record's type may replace the field. */
+        private boolean isSubject(String subject) {
+            return (subject.endsWith("-key") || subject.endsWith("-value"))
+                    ? subject.equals(topic + (isKey ? "-key" : "-value"))
+                    : !isKey && subject.startsWith(topic + "-");
+        }
+    }
 
     /**
      * Decodes with the schemas that this node knows, without a query to PostgreSQL. Parsing a schema takes time, so do not call
@@ -17,5 +42,5 @@ public interface RecordDecoder {
      * @return empty if the bytes have another format or do not match the schema, or if the schema is unknown or the caller may
      *     not read it
      */
-    Optional<Decoded> decode(RequestGateway gateway, Caller caller, byte[] keyOrValue);
+    Optional<Decoded> decode(RequestGateway gateway, Caller caller, Field field, byte[] keyOrValue);
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.gateway.RequestGateway;
 import io.rowlock.registry.rules.Queries;
 import io.rowlock.registry.rules.RegistryException;
 import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.UndecodableRecordException;
 import jakarta.inject.Singleton;
@@ -25,14 +26,15 @@ class RegistryDecoder implements RecordDecoder {
     }
 
     @Override
-    public Optional<Decoded> decode(RequestGateway gateway, Caller caller, byte[] keyOrValue) {
+    public Optional<Decoded> decode(RequestGateway gateway, Caller caller, Field field, byte[] keyOrValue) {
         if (keyOrValue.length < HEADER_BYTES || keyOrValue[0] != 0) {
             return Optional.empty();
         }
         ByteBuffer bytes = ByteBuffer.wrap(keyOrValue).position(1);
         int id = bytes.getInt();
         RegistryImage image = node.registry().image();
-        if (!new Queries(image, new AclAccess(gateway, caller)).mayReadSchema(id)) {
+        if (!new Queries(image, new AclAccess(gateway, caller)).mayReadSchema(id)
+                || !field.mayHave(image.uses(id).stream().map(VersionEntry::subject), keyOrValue.length)) {
             return Optional.empty();
         }
         try {

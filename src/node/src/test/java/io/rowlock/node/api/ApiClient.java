@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 record ApiClient(HttpFixture.Server server, @Nullable String authorization) {
 
     /** Decodes bytes that start with 0 to a JSON object with the number of the other bytes. */
-    private static final RecordDecoder DECODER = (gateway, caller, bytes) -> bytes.length > 1 && bytes[0] == 0
+    private static final RecordDecoder DECODER = (gateway, caller, field, bytes) -> bytes.length > 1 && bytes[0] == 0
             ? Optional.of(new RecordDecoder.Decoded(7, "AVRO", "{\"decoded\":" + (bytes.length - 1) + "}"))
             : Optional.empty();
 

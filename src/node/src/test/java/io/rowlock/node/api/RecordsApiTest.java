@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -262,6 +263,32 @@ class RecordsApiTest extends OnOneNode {
         assertThat(end.get("reason").asText()).isEqualTo("match-limit");
         assertThat(search(search + "needle&cursor=" + end.get("cursor").asText(), end))
                 .containsExactly("3");
+    }
+
+    @Test
+    void aSearchFindsEverySpellingOfAText() throws IOException {
+        String topic = api.topic("spelled", 1);
+        api.produce(
+                topic,
+                Stream.of(
+                                "\"M\u00fcller/\ud83d\ude00\"",
+                                "\"M\\u00fcller\\/\\ud83d\\ude00\"",
+                                "\"\\\"M\\\\u00FCller\\\\/\\\"\"",
+                                "Mu\u0308ller/",
+                                "Muller/ \\u00")
+                        .map(text -> "{'value':{'base64':'"
+                                + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)) + "'}}")
+                        .toArray(String[]::new));
+        String search = topic + "/search?q=";
+        ObjectNode end = OpenApi.JSON.createObjectNode();
+
+        for (String query : List.of("M\u00fcller/", "M\u00dcLLER", "Mu\u0308ller")) {
+            assertThat(search(search + encode(query), end)).containsExactly("0", "1", "2", "3");
+        }
+        assertThat(search(search + encode("M\u00fcl+er") + "&regex=true", end)).containsExactly("0", "1", "2", "3");
+        assertThat(search(search + encode("\ud83d\ude00"), end)).containsExactly("0", "1");
+        assertThat(search(search + encode("\\u00fc") + "&caseSensitive=true", end))
+                .containsExactly("1");
     }
 
     @BeforeAll

@@ -51,8 +51,11 @@ final class RecordJson {
         return bytes == null ? 0 : bytes.length;
     }
 
-    Optional<RecordDecoder.Decoded> decode(byte[] bytes) {
-        return decoder.decode(call.gateway(), call.caller(), bytes);
+    Optional<RecordDecoder.Decoded> decode(IncomingRecord record, boolean isKey) {
+        byte[] bytes = isKey ? record.key() : record.value();
+        return bytes == null
+                ? Optional.empty()
+                : decoder.decode(call.gateway(), call.caller(), new RecordDecoder.Field(record.topic(), isKey), bytes);
     }
 
     JsonObject list(List<IncomingRecord> records) {
@@ -101,8 +104,8 @@ final class RecordJson {
                     .put(
                             "timestampType",
                             record.timestampType() == TimestampType.LOG_APPEND_TIME ? "LogAppendTime" : "CreateTime")
-                    .put("key", content(record.key()))
-                    .put("value", content(record.value()))
+                    .put("key", content(record, true))
+                    .put("value", content(record, false))
                     .put("headers", headers);
             DeadLetter.of(record)
                     .ifPresent(letter -> json.put(
@@ -123,10 +126,10 @@ final class RecordJson {
             return limit;
         }
 
-        private @Nullable JsonObject content(byte @Nullable [] bytes) {
-            JsonObject json = bytes(bytes, contentMax);
-            if (bytes != null && json != null) {
-                decode(bytes)
+        private @Nullable JsonObject content(IncomingRecord record, boolean isKey) {
+            JsonObject json = bytes(isKey ? record.key() : record.value(), contentMax);
+            if (json != null) {
+                decode(record, isKey)
                         .ifPresent(decoded -> json.put(
                                 "schema",
                                 new JsonObject()

@@ -9,9 +9,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether a record matches a search. Bytes that are not UTF-8 are searched as replacement characters. */
+/**
+ * Decides whether a record matches a search. It searches text as it is stored, and as a reader sees it: with JSON's escapes resolved, and
+ * with accents composed. Bytes that are not UTF-8 are searched as replacement characters.
+ */
 final class SearchQuery {
 
     private static final List<String> PARTS = List.of("key", "value", "headers");
@@ -49,32 +54,35 @@ final class SearchQuery {
             }
             matcher = text -> pattern.test(new CancellableText(text, cancelled));
         } else {
-            String lower = query.toLowerCase(Locale.ROOT);
-            matcher = text -> exactCase
-                    ? text.contains(query)
-                    : text.toLowerCase(Locale.ROOT).contains(lower);
+            // Unlike the lower case, the upper case of a letter does not depend on its neighbours.
+            UnaryOperator<String> fold = text -> exactCase ? text : text.toUpperCase(Locale.ROOT);
+            List<String> wanted = Stream.of(query, Spellings.composed(query))
+                    .map(fold)
+                    .distinct()
+                    .toList();
+            matcher = text -> wanted.stream().anyMatch(fold.apply(text)::contains);
         }
     }
 
     /** @throws Cancelled if the search has ended */
     boolean matches(IncomingRecord record) {
-        return (parts.contains("key") && matchesContent(record.key()))
-                || (parts.contains("value") && matchesContent(record.value()))
+        return (parts.contains("key") && matchesContent(record, true))
+                || (parts.contains("value") && matchesContent(record, false))
                 || (parts.contains("headers")
                         && record.headers().stream()
-                                .anyMatch(header -> matcher.test(header.name()) || matchesText(header.value())));
+                                .anyMatch(header ->
+                                        Spellings.anyMatch(header.name(), matcher) || matchesText(header.value())));
     }
 
-    private boolean matchesContent(byte @Nullable [] bytes) {
-        return matchesText(bytes)
-                || (bytes != null
-                        && json.decode(bytes)
-                                .filter(decoded -> matcher.test(decoded.json()))
-                                .isPresent());
+    private boolean matchesContent(IncomingRecord record, boolean isKey) {
+        return matchesText(isKey ? record.key() : record.value())
+                || json.decode(record, isKey)
+                        .filter(decoded -> Spellings.anyMatch(decoded.json(), matcher))
+                        .isPresent();
     }
 
     private boolean matchesText(byte @Nullable [] bytes) {
-        return bytes != null && matcher.test(new String(bytes, UTF_8));
+        return bytes != null && Spellings.anyMatch(new String(bytes, UTF_8), matcher);
     }
 
     private record CancellableText(String text, BooleanSupplier cancelled) implements CharSequence {
