@@ -14,6 +14,9 @@ public interface HttpConfig {
     @WithDefault("false")
     String allowRemote();
 
+    @WithDefault("false")
+    String metricsLogin();
+
     Optional<String> allowedHosts();
 
     @WithDefault("4M")

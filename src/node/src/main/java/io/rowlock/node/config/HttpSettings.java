@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The validated settings of all HTTP routes except health and metrics.
+ * The validated settings of all HTTP routes except the health checks.
  *
  * @param allowRemote whether clients without a login may come from other addresses than loopback
  * @param allowedHosts host names in lower case, or {@link #ANY_HOST}
  * @param advertisedHosts those of the node's listeners, in lower case
  * @param maxRequests the limit of concurrent requests
+ * @param metricsLogin whether the metrics need a login
  */
 public record HttpSettings(
         boolean enabled,
@@ -22,7 +23,8 @@ public record HttpSettings(
         Set<String> advertisedHosts,
         int maxBodyBytes,
         int maxRequests,
-        Duration sessionLifetime) {
+        Duration sessionLifetime,
+        boolean metricsLogin) {
 
     public static final String ENABLED = "rowlock.http.enabled";
     public static final String ALLOW_REMOTE = "rowlock.http.allow-remote";
@@ -30,6 +32,7 @@ public record HttpSettings(
     public static final String MAX_BODY_SIZE = "rowlock.http.max-body-size";
     public static final String MAX_REQUESTS = "rowlock.http.max-requests";
     public static final String SESSION_LIFETIME = "rowlock.http.session-lifetime";
+    public static final String METRICS_LOGIN = "rowlock.http.metrics-login";
     public static final String ANY_HOST = "*";
 
     private static final long SMALLEST_BODY = 1 << 10;
@@ -61,7 +64,8 @@ public record HttpSettings(
                 (int) body,
                 ValueParser.wholeNumber(MAX_REQUESTS, config.maxRequests(), 1, MOST_REQUESTS),
                 ValueParser.duration(
-                        SESSION_LIFETIME, config.sessionLifetime(), Duration.ofMinutes(1), Duration.ofDays(30)));
+                        SESSION_LIFETIME, config.sessionLifetime(), Duration.ofMinutes(1), Duration.ofDays(30)),
+                ValueParser.oneOf(METRICS_LOGIN, config.metricsLogin(), Flag.class) == Flag.TRUE);
     }
 
     private static String allowedHost(String host) {

@@ -157,6 +157,10 @@ public record NodeKey(String name, String defaultValue, String description) {
                     HttpSettings.MAX_REQUESTS,
                     "256",
                     "The limit of concurrent HTTP requests, including open streams. Each 256K of a body counts as one more request."),
+            new NodeKey(
+                    HttpSettings.METRICS_LOGIN,
+                    "false",
+                    "Whether /q/metrics needs the login of a user who may describe the cluster. Metrics reveal the names of topics and groups."),
             new NodeKey(HttpSettings.SESSION_LIFETIME, "8h", "How long a login to the console lasts, from 1m to 30d."),
             new NodeKey(
                     "quarkus.http.port",

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpRoutes implements Handler<RoutingContext> {
 
     private static final String QUARKUS_PATH = "/q";
+    private static final String HEALTH_PATH = "/q/health";
     private static final String CONTENT_SECURITY_POLICY = "default-src 'self'; img-src 'self' data:; object-src 'none';"
             + " base-uri 'none'; form-action 'self'; frame-ancestors 'none'";
 
@@ -51,7 +52,7 @@ public final class HttpRoutes implements Handler<RoutingContext> {
         }
         HttpFeature feature = featureAt(path);
         if (isBelow(path, QUARKUS_PATH) && (feature == null || !isBelow(feature.path(), QUARKUS_PATH))) {
-            context.next();
+            passToQuarkus(context, path);
         } else if (!settings.enabled()) {
             String detail =
                     "This node serves only health checks and metrics, because " + HttpSettings.ENABLED + " is false.";
@@ -63,6 +64,23 @@ public final class HttpRoutes implements Handler<RoutingContext> {
             mounted.computeIfAbsent(feature.path(), any -> new MountedFeature(vertx, feature, guards, errors, settings))
                     .handle(context.request());
         }
+    }
+
+    private void passToQuarkus(RoutingContext context, String path) {
+        if (!settings.metricsLogin() || isBelow(path, HEALTH_PATH)) {
+            context.next();
+            return;
+        }
+        new MetricsLogin(guards)
+                .admit(context)
+                .onSuccess(admitted -> context.next())
+                .onFailure(failure -> {
+                    if (failure instanceof HttpProblem problem) {
+                        reject(context, problem);
+                    } else {
+                        context.fail(failure);
+                    }
+                });
     }
 
     private @Nullable HttpFeature featureAt(String path) {

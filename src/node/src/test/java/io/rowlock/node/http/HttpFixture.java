@@ -43,7 +43,7 @@ public final class HttpFixture implements AutoCloseable {
 
     /** The defaults of a node. */
     public static final HttpSettings DEFAULTS =
-            new HttpSettings(true, false, Set.of(), Set.of(), 4 << 20, 256, Duration.ofHours(8));
+            new HttpSettings(true, false, Set.of(), Set.of(), 4 << 20, 256, Duration.ofHours(8), false);
 
     private final Vertx vertx = Vertx.vertx();
     private final HttpClient client =
@@ -98,6 +98,7 @@ public final class HttpFixture implements AutoCloseable {
         Router router = Router.router(vertx);
         router.route().handler(routes);
         router.get("/q/health").handler(context -> context.end("UP"));
+        router.get("/q/metrics").handler(context -> context.end("metrics"));
         int port = Wait.result(vertx.createHttpServer()
                         .requestHandler(router)
                         .listen(0, "127.0.0.1")

@@ -61,7 +61,7 @@ class HttpGuardsTest {
         return fixture.serve(
                 () -> fixture.gateway(1),
                 new HttpSettings(
-                        enabled, false, Set.of(), Set.of(), BODY_LIMIT, maxRequests, DEFAULTS.sessionLifetime()),
+                        enabled, false, Set.of(), Set.of(), BODY_LIMIT, maxRequests, DEFAULTS.sessionLifetime(), false),
                 features);
     }
 

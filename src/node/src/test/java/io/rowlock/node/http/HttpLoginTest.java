@@ -7,6 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.broker.security.acl.AclOperation;
+import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.node.config.HttpSettings;
 import io.rowlock.node.http.HttpFixture.Server;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.wait.Wait;
@@ -19,6 +22,8 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,6 +92,24 @@ class HttpLoginTest {
                 .isEqualTo(200);
         assertThat(server.send(server.request(SESSION)).body())
                 .isEqualTo("{\"secured\":true,\"authenticated\":false,\"user\":null}");
+    }
+
+    @Test
+    void metricsCanRequireAUserWhoMayDescribeTheCluster() {
+        HttpSettings settings = new HttpSettings(false, false, Set.of(), Set.of(), 1024, 1, Duration.ofHours(1), true);
+        Server guarded = fixture.serve(() -> fixture.gateway(1), settings);
+        fixture.cluster().setPassword("prometheus", PASSWORD);
+        fixture.cluster().allow("prometheus", AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+        Function<String, HttpResponse<String>> scrape = user ->
+                guarded.send(guarded.request("/q/metrics").header("Authorization", HttpFixture.basic(user, PASSWORD)));
+
+        assertThat(server.send(server.request("/q/metrics")).body()).isEqualTo("metrics");
+        assertThat(guarded.send(guarded.request("/q/health")).body()).isEqualTo("UP");
+        for (String path : List.of("/q/metrics", "/q//metrics/", "/q/%6detrics", "/q/health/../metrics")) {
+            assertProblem(guarded.send(guarded.request(path)), 401, "Log in");
+        }
+        assertProblem(scrape.apply("ada"), 403, "Describe permission on the cluster");
+        assertThat(scrape.apply("prometheus").body()).isEqualTo("metrics");
     }
 
     @Test

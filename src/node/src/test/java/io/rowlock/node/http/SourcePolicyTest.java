@@ -14,7 +14,7 @@ class SourcePolicyTest {
 
     private static SourcePolicy policy(boolean allowRemote, String allowedHost) {
         return new SourcePolicy(new HttpSettings(
-                true, allowRemote, Set.of(allowedHost), Set.of("node-1"), 1024, 1, Duration.ofHours(1)));
+                true, allowRemote, Set.of(allowedHost), Set.of("node-1"), 1024, 1, Duration.ofHours(1), false));
     }
 
     @ParameterizedTest
