@@ -7,7 +7,9 @@ import io.rowlock.node.cli.ClientCommands;
 import io.rowlock.node.cli.RowlockCommand;
 import io.rowlock.node.cli.SettingArguments;
 import io.rowlock.node.cli.terminal.Terminal;
+import io.rowlock.node.config.InvalidConfigException;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.config.ProcessText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -32,7 +34,13 @@ public final class Rowlock {
 
     private Rowlock() {}
 
-    public static void main(String... args) {
+    public static void main(String... decoded) {
+        String[] args = decoded;
+        try {
+            args = ProcessText.arguments(decoded);
+        } catch (InvalidConfigException e) {
+            System.exit(report(e));
+        }
         if (!SettingArguments.areSettings(List.of(args))) {
             PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
             PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());

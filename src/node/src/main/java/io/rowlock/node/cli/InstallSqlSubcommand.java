@@ -2,6 +2,7 @@ package io.rowlock.node.cli;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.node.config.DatabaseUrl;
+import io.rowlock.node.config.ProcessText;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.sql.SourceSettings;
 import java.sql.Connection;
@@ -29,6 +30,8 @@ import picocli.CommandLine.Spec;
 final class InstallSqlSubcommand implements Callable<Integer> {
     private static final int DATABASE_FAILED = 4;
 
+    private static final String PASSWORD = "PGPASSWORD";
+
     @Spec
     CommandSpec spec = CommandSpec.create();
 
@@ -41,9 +44,11 @@ final class InstallSqlSubcommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        String password = System.getenv(PASSWORD);
         SourceSettings database;
         try {
-            database = new SourceSettings("install", url, username, System.getenv("PGPASSWORD"), null);
+            database = new SourceSettings(
+                    "install", url, username, password == null ? null : ProcessText.value(PASSWORD, password), null);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "Cannot install the functions: " + e.getMessage() + ".");
         }

@@ -39,7 +39,11 @@ public final class ConfigFailures {
         if (unresolved.find()) {
             String key = unresolved.group(2);
             String name = unresolved.group(1);
-            return ValueCleanup.isSecret(key) || (key.endsWith(".url") && !name.matches("[A-Z0-9_]+"))
+            if (ValueCleanup.isSecret(key)) {
+                return key + " is a ${...} reference to something that is not set: set it, or put the secret into a"
+                        + " variable and refer to that.";
+            }
+            return key.endsWith(".url") && !name.matches("[A-Z0-9_]+")
                     ? key
                             + " has a ${...} reference to something that is not set: set it, or write $${ for a literal ${."
                     : key + " refers to ${" + name + "}, which is not set: set it, or give a default as in ${" + name

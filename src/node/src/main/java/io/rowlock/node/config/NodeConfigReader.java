@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /** Reads the settings from all the places that any Quarkus application reads, before Quarkus starts. */
 public final class NodeConfigReader {
@@ -71,6 +72,11 @@ public final class NodeConfigReader {
             files.reread(original, sources);
             SmallRyeConfig config = withMappings(sources.get().withSources(files.overlays()));
             List<String> warnings = new ArrayList<>(files.warnings());
+            List<ConfigSource> secrets = EscapedSecrets.corrections(config, warnings::add);
+            if (!secrets.isEmpty()) {
+                files.override(secrets);
+                config = withMappings(sources.get().withSources(files.overlays()));
+            }
             new UnreadFiles(new RealDisk(), workingDirectory, files.paths(), warnings::add)
                     .check(config.getOptionalValues("quarkus.config.locations", String.class)
                             .orElse(List.of()));
@@ -209,6 +215,9 @@ public final class NodeConfigReader {
                 }
             }
             String text = value.getValue();
+            if (text != null && ProcessText.isDamaged(text)) {
+                warnings.add(key + ProcessText.ADVICE);
+            }
             boolean secret = ValueCleanup.isSecret(key)
                     || (key.equals(URL) && text != null && ValueCleanup.containsPassword(text));
             if (secret && text != null && ValueCleanup.looksDecorated(text)) {

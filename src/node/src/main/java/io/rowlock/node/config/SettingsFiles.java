@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -107,7 +108,12 @@ final class SettingsFiles {
         };
     }
 
-    /** Empty if SmallRye read all files correctly. */
+    /** Adds sources that override the files and all other sources. */
+    void override(List<ConfigSource> sources) {
+        overlays = Stream.concat(overlays.stream(), sources.stream()).toList();
+    }
+
+    /** Empty if SmallRye read everything correctly. */
     List<ConfigSource> overlays() {
         return overlays;
     }

@@ -3,7 +3,9 @@ package io.rowlock.node.config;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.Priorities;
+import io.smallrye.config.SysPropConfigSource;
 import jakarta.annotation.Priority;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -35,6 +37,9 @@ public final class ValueCleanup implements ConfigSourceInterceptor {
         if (found == null || found.getValue() == null || found.isDefault()) {
             return found;
         }
+        if (ProcessText.isDamaged(found.getValue()) && isOfProcess(found)) {
+            found = found.withValue(ProcessText.value(name, found.getValue()));
+        }
         String key = KnownKeys.withoutProfile(name);
         // DataDirectory needs the value as written.
         if (!KnownKeys.isRowlockOrQuarkus(key) || key.equals(DataDirectory.KEY) || isSecret(key) || isFreeText(key)) {
@@ -42,6 +47,11 @@ public final class ValueCleanup implements ConfigSourceInterceptor {
         }
         String value = clean(found.getValue());
         return found.withValue(PATH.matcher(key).find() ? expandHome(value) : value);
+    }
+
+    private static boolean isOfProcess(ConfigValue value) {
+        return EnvConfigSource.NAME.equals(value.getSourceName())
+                || SysPropConfigSource.NAME.equals(value.getSourceName());
     }
 
     static boolean isSecret(String key) {

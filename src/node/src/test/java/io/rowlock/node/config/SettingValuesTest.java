@@ -159,7 +159,7 @@ class SettingValuesTest {
             rowlock.node-id=${POD}                                 | refers to ${POD}, which is not set
             rowlock.broker.log.retention.ms=${KEEP}                | refers to ${KEEP}, which is not set
             quarkus.datasource.jdbc.url=${DB_URL}                  | refers to ${DB_URL}, which is not set
-            quarkus.datasource.password=a${s3cret}                 | reference to something that is not set
+            quarkus.datasource.password=${s3cret}                  | reference to something that is not set
             rowlock.rack=${rowlock.rack}                           | rowlock.rack
             rowlock.broker.log.retention.ms=\u20131                | <U+2013>1
             rowlock.broker.log.retention.ms=1M                     | write a whole number
