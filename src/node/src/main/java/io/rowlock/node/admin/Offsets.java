@@ -52,7 +52,7 @@ public final class Offsets {
     }
 
     /** Like {@link #ranges}, but fails if a partition has no leader. */
-    static Map<TopicPartition, Range> allRanges(Session session, List<Topics.Partition> partitions) {
+    public static Map<TopicPartition, Range> allRanges(Session session, List<Topics.Partition> partitions) {
         Map<TopicPartition, Range> ranges = ranges(session, partitions, false);
         for (Topics.Partition partition : partitions) {
             if (!ranges.containsKey(partition.id())) {

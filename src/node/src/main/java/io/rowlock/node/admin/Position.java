@@ -4,6 +4,7 @@ import io.rowlock.client.TopicPartition;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,11 @@ public record Position(Kind kind, long value) {
 
     public static final Position EARLIEST = new Position(Kind.OFFSET, 0);
     public static final Position LATEST = new Position(Kind.BEFORE_END, 0);
+
+    /** The years 2001 to 2099, in milliseconds since 1970. */
+    private static final long FIRST_TIMESTAMP = 1_000_000_000_000L;
+
+    private static final long LAST_TIMESTAMP = 4_102_444_799_999L;
 
     /** @param option for the error message */
     public static Position parse(String option, String text) {
@@ -52,6 +58,9 @@ public record Position(Kind kind, long value) {
     /** Like {@link #resolve}, but omits the partitions that have no range or no leader. */
     public Map<TopicPartition, Long> within(
             Session session, List<Topics.Partition> partitions, Map<TopicPartition, Offsets.Range> ranges) {
+        if (isTimestamp(ranges.values())) {
+            return new Position(Kind.TIME_MILLIS, value).within(session, partitions, ranges);
+        }
         Map<TopicPartition, Long> times = kind == Kind.TIME_MILLIS
                 ? Offsets.since(
                         session,
@@ -70,5 +79,18 @@ public record Position(Kind kind, long value) {
             }
         });
         return offsets;
+    }
+
+    /** Records show their timestamp as a number, which is recognized unless the offsets are as large. */
+    private boolean isTimestamp(Collection<Offsets.Range> ranges) {
+        return kind == Kind.OFFSET
+                && value >= FIRST_TIMESTAMP
+                && value <= LAST_TIMESTAMP
+                && ranges.stream().allMatch(range -> range.end() < FIRST_TIMESTAMP);
+    }
+
+    /** Whether this is an offset that no partition has reached. */
+    public boolean isBeyond(Collection<Offsets.Range> ranges) {
+        return kind == Kind.OFFSET && !isTimestamp(ranges) && ranges.stream().allMatch(range -> range.end() < value);
     }
 }

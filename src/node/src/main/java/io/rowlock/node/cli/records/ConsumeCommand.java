@@ -15,6 +15,7 @@ import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.node.admin.CommandException;
+import io.rowlock.node.admin.Offsets;
 import io.rowlock.node.admin.Position;
 import io.rowlock.node.admin.Session;
 import io.rowlock.node.admin.Topics;
@@ -149,6 +150,11 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
                 .withAutoOffsetReset(start.equals(Position.LATEST) ? OffsetReset.LATEST : OffsetReset.EARLIEST);
         if (group == null) {
             Map<TopicPartition, StartOffset> starts = new HashMap<>();
+            Map<TopicPartition, Offsets.Range> ranges = Offsets.allRanges(session, partitions);
+            if (start.isBeyond(ranges.values())) {
+                terminal.note("No partition has reached offset " + start.value() + ", so reading starts at the end."
+                        + " For a time, write milliseconds, or a text such as 2026-01-31T08:00:00Z.");
+            }
             start.resolve(session, partitions).forEach((id, offset) -> starts.put(id, StartOffset.at(offset)));
             return session.client().consumer(config, Subscription.partitions(starts));
         }

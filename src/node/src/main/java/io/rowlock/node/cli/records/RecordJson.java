@@ -73,7 +73,7 @@ final class RecordJson {
             if (!(each instanceof JsonObject header && header.get("name") instanceof JsonString name)) {
                 throw new IllegalArgumentException("a header is not an object with a \"name\"");
             }
-            headers.add(new RecordHeader(name.getString(), bytes(header, "value")));
+            headers.add(new RecordHeader(utf8("name", name.getString()), bytes(header, "value")));
         }
         return new OutgoingRecord(
                 topic, partition, timestamp(object), bytes(object, "key"), bytes(object, "value"), headers);
@@ -96,7 +96,9 @@ final class RecordJson {
 
     private static @Nullable Long timestamp(JsonObject object) {
         JsonValue value = object.getOrDefault("timestamp", JsonValue.NULL);
-        if (value instanceof JsonNumber number && number.isIntegral()) {
+        if (value instanceof JsonNumber number
+                && number.isIntegral()
+                && number.bigIntegerValue().bitLength() < Long.SIZE) {
             return number.longValue() < 0 ? null : number.longValue();
         }
         if (value.equals(JsonValue.NULL)) {
@@ -116,6 +118,15 @@ final class RecordJson {
         if (value.equals(JsonValue.NULL)) {
             return null;
         }
-        return (value instanceof JsonString text ? text.getString() : value.toString()).getBytes(UTF_8);
+        return utf8(name, value instanceof JsonString text ? text.getString() : value.toString())
+                .getBytes(UTF_8);
+    }
+
+    /** Java would write a question mark for half of a surrogate pair. */
+    private static String utf8(String name, String text) {
+        if (!UTF_8.newEncoder().canEncode(text)) {
+            throw new IllegalArgumentException("\"" + name + "\" has half of a surrogate pair");
+        }
+        return text;
     }
 }

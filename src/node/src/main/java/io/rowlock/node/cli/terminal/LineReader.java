@@ -1,32 +1,52 @@
 package io.rowlock.node.cli.terminal;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.node.admin.CommandException;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lines of bytes. It drops a byte order mark and the CR of a CRLF, converts UTF-16 to UTF-8, and needs no final newline. */
+/**
+ * Reads lines of bytes. It drops a byte order mark and the CR of a CRLF, converts UTF-16 to UTF-8, and needs no final newline. A CR
+ * alone ends a line only in text that has no LF.
+ */
 public final class LineReader {
 
     /** Above the largest record of a producer, even in JSON's longest escapes. */
     static final int LINE_BYTES_MAX = 8 << 20;
 
-    private static final byte[] UTF_8_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
+    private static final int SAMPLE_BYTES = 8 << 10;
+    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final String UTF_16_MARK = "\ufeff";
 
-    private final InputStream in;
-    private @Nullable Reader utf16;
+    private final BufferedInputStream in;
+    private final Consumer<String> warnings;
+    private @Nullable Reader reader;
+
+    /** Null for bytes, which the reader returns as one character each. */
+    private @Nullable Charset utf16;
+
+    /** Text that was read before its lines turned out to end with CR. */
+    private CharBuffer unread = CharBuffer.allocate(0);
+
+    private boolean endsLinesWithCr;
+    private boolean warned;
     private long number;
 
-    public LineReader(InputStream in) {
-        this.in = new BufferedInputStream(in);
+    public LineReader(InputStream in, Consumer<String> warnings) {
+        this.in = new BufferedInputStream(in, SAMPLE_BYTES);
+        this.warnings = warnings;
     }
 
     /** Returns the number of the last line read, starting at 1. */
@@ -37,55 +57,74 @@ public final class LineReader {
     /** Returns null at the end of the input. */
     public byte @Nullable [] next() {
         try {
-            if (number++ == 0 && startsWithUtf16Mark()) {
-                utf16 = new InputStreamReader(in, UTF_16);
+            if (reader == null) {
+                reader = open();
             }
-            byte[] line = utf16 == null ? readBytes() : readChars(utf16);
-            return line == null ? null : trim(line);
+            number++;
+            String line = readLine(reader);
+            return line == null ? null : encode(trim(line));
+        } catch (CharacterCodingException e) {
+            throw new CommandException(
+                    CommandException.Reason.USAGE, "The input starts as UTF-16, but is not: save it as UTF-8.", e);
         } catch (IOException e) {
             throw new CommandException(CommandException.Reason.USAGE, "Cannot read the input: " + e.getMessage(), e);
         }
     }
 
-    private boolean startsWithUtf16Mark() throws IOException {
-        in.mark(2);
-        int first = in.read();
-        boolean marked = (first == 0xff && in.read() == 0xfe) || (first == 0xfe && in.read() == 0xff);
-        in.reset();
-        return marked;
-    }
-
-    private byte @Nullable [] readBytes() throws IOException {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        int next = in.read();
-        for (; next >= 0 && next != '\n'; next = in.read()) {
-            checkLength(line.size());
-            line.write(next);
+    /** Waits for no more than 2 bytes, so that a slow writer's first line is not held back. */
+    private Reader open() throws IOException {
+        byte[] sample = new byte[SAMPLE_BYTES];
+        in.mark(SAMPLE_BYTES);
+        int length = Math.max(0, in.read(sample));
+        if (length == 1 && sample[0] != '\n') {
+            length += Math.max(0, in.read(sample, 1, sample.length - 1));
         }
-        return next < 0 && line.size() == 0 ? null : line.toByteArray();
+        in.reset();
+        utf16 = Utf16.detect(Arrays.copyOf(sample, length));
+        return new BufferedReader(new InputStreamReader(in, (utf16 == null ? ISO_8859_1 : utf16).newDecoder()));
     }
 
-    private byte @Nullable [] readChars(Reader reader) throws IOException {
+    private @Nullable String readLine(Reader source) throws IOException {
         StringBuilder line = new StringBuilder();
-        int next = reader.read();
-        for (; next >= 0 && next != '\n'; next = reader.read()) {
-            checkLength(line.length());
+        while (line.length() <= LINE_BYTES_MAX) {
+            int next = unread.hasRemaining() ? unread.get() : source.read();
+            if (next == '\n' || (next == '\r' && endsLinesWithCr)) {
+                return line.toString();
+            }
+            if (next < 0) {
+                break;
+            }
             line.append((char) next);
         }
-        return next < 0 && line.isEmpty() ? null : line.toString().getBytes(UTF_8);
-    }
-
-    private void checkLength(int length) {
-        if (length >= LINE_BYTES_MAX) {
+        if (number == 1 && !endsLinesWithCr && line.indexOf("\r") >= 0 && Utf16.isText(line)) {
+            endsLinesWithCr = true;
+            unread = CharBuffer.wrap(line);
+            return readLine(source);
+        }
+        if (line.length() > LINE_BYTES_MAX) {
             throw CommandException.usage(
                     "Line " + number + " is longer than 8 MiB: check that the input has one entry per line.");
         }
+        return line.isEmpty() ? null : line.toString();
     }
 
-    private byte[] trim(byte[] line) {
-        int mark = UTF_8_MARK.length;
-        boolean marked = number == 1 && line.length >= mark && Arrays.equals(line, 0, mark, UTF_8_MARK, 0, mark);
-        boolean crlf = line.length > 0 && line[line.length - 1] == '\r';
-        return marked || crlf ? Arrays.copyOfRange(line, marked ? mark : 0, line.length - (crlf ? 1 : 0)) : line;
+    private String trim(String line) {
+        String mark = utf16 == null ? UTF_8_MARK : UTF_16_MARK;
+        return line.substring(
+                number == 1 && line.startsWith(mark) ? mark.length() : 0,
+                line.length() - (line.endsWith("\r") ? 1 : 0));
+    }
+
+    private byte[] encode(String line) {
+        if (utf16 != null) {
+            return line.getBytes(UTF_8);
+        }
+        byte[] bytes = line.getBytes(ISO_8859_1);
+        if (!warned && !Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes)) {
+            warned = true;
+            warnings.accept("Line " + number + " is not UTF-8, and its bytes are used unchanged. If the input is text,"
+                    + " convert it first, for example with iconv -f latin1 -t utf-8.");
+        }
+        return bytes;
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.node.cli.terminal;
 
 import io.rowlock.node.admin.CommandException;
+import io.rowlock.node.config.ProcessText;
 import java.io.BufferedOutputStream;
 import java.io.Console;
 import java.io.FileDescriptor;
@@ -36,7 +37,7 @@ public final class Terminal {
             PrintWriter err,
             Map<String, String> environment,
             Supplier<@Nullable Keyboard> keyboard) {
-        this.in = new LineReader(in);
+        this.in = new LineReader(in, this::note);
         this.out = new BufferedOutputStream(out, 1 << 16);
         this.err = err;
         this.environment = environment;
@@ -75,7 +76,14 @@ public final class Terminal {
     /** Returns null for a variable that is unset or empty. */
     public @Nullable String variable(String name) {
         String value = environment.get(name);
-        return value == null || value.isEmpty() ? null : value;
+        return value == null || value.isEmpty() ? null : decoded(name, ProcessText.value(name, value));
+    }
+
+    private static String decoded(String subject, String text) {
+        if (ProcessText.isDamaged(text)) {
+            throw CommandException.usage(subject + ProcessText.ADVICE + ".");
+        }
+        return text;
     }
 
     public void write(byte[] bytes) {
@@ -123,6 +131,7 @@ public final class Terminal {
     /** Asks for a password without showing it. Returns null without a terminal. */
     public @Nullable String askPassword(String prompt) {
         Keyboard user = keyboard.get();
-        return user == null ? null : user.ask(Escapes.visible(prompt), true);
+        String password = user == null ? null : user.ask(Escapes.visible(prompt), true);
+        return password == null ? null : decoded("The password", password);
     }
 }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.node.cli.OnOneNode;
 import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -56,6 +59,11 @@ class RecordCommandsTest extends OnOneNode {
         assertThat(run("consume timed -e --from 1970-01-01T00:00:01.5Z")).isEqualTo("1\n2\n");
         assertThat(run("consume timed -e --from 1d")).isEqualTo("2\n");
         assertThat(run("consume timed -e --from latest")).isEmpty();
+        assertThat(run("consume timed -e --from 1000000000000")).isEqualTo("2\n");
+        assertThat(run("group reset-offsets timing --topic timed --to 1000000000000 --yes --json"))
+                .isNotEmpty();
+        assertThat(run("consume timed -e -g timing")).isEqualTo("2\n");
+        assertThat(command().run("consume timed -e --from 1798300000").err()).contains("No partition has reached");
     }
 
     @Test
@@ -77,7 +85,7 @@ class RecordCommandsTest extends OnOneNode {
     }
 
     @Test
-    void exitsAtAnEndThatIsATransactionMarker() {
+    void exitsAtAnEndThatIsATransactionMarker() throws IOException {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap(), "transactional.id", "writer");
         run("topic create aborted");
         try (KafkaProducer<String, String> producer =
@@ -97,6 +105,12 @@ class RecordCommandsTest extends OnOneNode {
 
         assertThat(run("consume aborted -e")).isEqualTo("x\n");
         assertThat(run("consume aborted -e --read-committed")).isEmpty();
+        assertThat(Files.readAllLines(Path.of("../../docs/reference/command-line.md")))
+                .filteredOn(line -> line.matches("rowlock consume orders .*\\| rowlock produce.*"))
+                .singleElement()
+                .satisfies(copy -> assertThat(
+                                run(copy.replaceAll("^rowlock | \\|.*", "").replace("orders", "aborted")))
+                        .isEmpty());
     }
 
     @ParameterizedTest
@@ -105,6 +119,8 @@ class RecordCommandsTest extends OnOneNode {
             {"value":1},{"value":2}     | not one JSON object
             {"id":1}                    | no field "value"
             {"valueBase64":"!"}         | base64
+            {"value":"\\ud83d"}         | half of a surrogate pair
+            {"value":1,"timestamp":18446744073709551617} | not a number
             {"value":1,"headers":{}}    | not an array
             {"value":1,"timestamp":"x"} | not a number
             """)
