@@ -54,6 +54,8 @@ class ExampleTest {
                     broker,
                     "-Dquarkus.http.port=" + port,
                     "-Dquarkus.datasource.jdbc.url=" + database.url(),
+                    // The first connection loads the driver, which takes longer than the default of 5 s on a busy machine.
+                    "-Dquarkus.datasource.jdbc.acquisition-timeout=2M",
                     "-Dquarkus.datasource.username=" + database.user(),
                     "-Dquarkus.datasource.password=" + database.password());
             Wait.until("the shop is open", this::isOpen);
