@@ -864,7 +864,8 @@ components:
     Position:
       description: |
         `earliest`, `latest`, an offset, `-N` for N offsets before the end, an age such as `15m`,
-        or a time such as `2026-01-31T08:00:00Z`. The result is limited to the partition's range.
+        or a time such as `2026-01-31T08:00:00Z`. A number that is far beyond the offsets, and is a time since 2010
+        in milliseconds or seconds, is that time. The result is limited to the partition's range.
       type: string
     GroupType:
       type: string

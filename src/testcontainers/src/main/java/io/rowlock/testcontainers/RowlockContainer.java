@@ -95,11 +95,12 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
      * Requires a login with PLAIN or SCRAM on both listeners, and enforces ACLs. The administrator is a super user, and
      * creates further users and ACLs with Kafka's admin client.
      *
-     * @throws IllegalArgumentException if a value is empty, or has a {@code $}, which the node reads as an expression
+     * @throws IllegalArgumentException if a value is empty or has an expression: a {@code $} in the username, or one before a brace in
+     *     the password
      */
     public RowlockContainer withAdministrator(String username, String password) {
-        if (Stream.of(username, password).anyMatch(value -> value.isEmpty() || value.contains("$"))) {
-            throw new IllegalArgumentException("The username and the password must not be empty or contain a $");
+        if (username.isEmpty() || username.contains("$") || password.isEmpty() || password.contains("${")) {
+            throw new IllegalArgumentException("The username must not be empty or contain a $, and the password must not be empty or contain ${");
         }
         usesSasl = true;
         addEnv("ROWLOCK_SECURITY_ADMIN_USERNAME", username);

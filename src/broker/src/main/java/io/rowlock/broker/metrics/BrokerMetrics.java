@@ -48,7 +48,7 @@ public final class BrokerMetrics {
             "result");
     public static final Metric CERTIFICATE_EXPIRY = Metric.gauge(
             "rowlock_certificate_expiry_timestamp_seconds",
-            "Unix time at which the next certificate in a TLS listener's chain expires, ignoring issuers that have expired",
+            "Unix time at which the first certificate in a TLS listener's chain expires, ignoring issuers that had expired when it was loaded",
             "listener_name");
     public static final Metric REQUEST_MEMORY =
             Metric.gauge("rowlock_request_memory_bytes", "Memory used by client requests in flight");

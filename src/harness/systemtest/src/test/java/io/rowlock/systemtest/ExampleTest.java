@@ -54,7 +54,7 @@ class ExampleTest {
                     broker,
                     "-Dquarkus.http.port=" + port,
                     "-Dquarkus.datasource.jdbc.url=" + database.url(),
-                    // The first connection loads the driver, which takes longer than the default of 5 s on a busy machine.
+                    // On a busy machine, loading the driver takes longer than the default of 5 s.
                     "-Dquarkus.datasource.jdbc.acquisition-timeout=2M",
                     "-Dquarkus.datasource.username=" + database.user(),
                     "-Dquarkus.datasource.password=" + database.password());

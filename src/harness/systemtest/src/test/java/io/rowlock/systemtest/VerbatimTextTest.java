@@ -58,7 +58,7 @@ class VerbatimTextTest {
             awaitLine(running, "id\\nforged [audit] line");
             assertThat(running.outLines())
                     .noneMatch(line -> line.startsWith("forged"))
-                    .anyMatch(line -> line.contains("quarkus.datasource.password is accepted only with $$"));
+                    .anyMatch(line -> line.contains("quarkus.datasource.password is read with $$"));
         }
     }
 

@@ -1,5 +1,8 @@
 package io.rowlock.node.admin;
 
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.OptionalLong;
 import io.rowlock.client.TopicPartition;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -25,10 +28,10 @@ public record Position(Kind kind, long value) {
     public static final Position EARLIEST = new Position(Kind.OFFSET, 0);
     public static final Position LATEST = new Position(Kind.BEFORE_END, 0);
 
-    /** The years 2001 to 2099, in milliseconds since 1970. */
-    private static final long FIRST_TIMESTAMP = 1_000_000_000_000L;
+    /** The start of 2010. Round numbers that stand for "far beyond the end" are below it, or above the current time. */
+    private static final long FIRST_TIMESTAMP_MILLIS = 1_262_304_000_000L;
 
-    private static final long LAST_TIMESTAMP = 4_102_444_799_999L;
+    private static final Duration FUTURE_MAX = Duration.ofDays(366);
 
     /** @param option for the error message */
     public static Position parse(String option, String text) {
@@ -58,8 +61,9 @@ public record Position(Kind kind, long value) {
     /** Like {@link #resolve}, but omits the partitions that have no range or no leader. */
     public Map<TopicPartition, Long> within(
             Session session, List<Topics.Partition> partitions, Map<TopicPartition, Offsets.Range> ranges) {
-        if (isTimestamp(ranges.values())) {
-            return new Position(Kind.TIME_MILLIS, value).within(session, partitions, ranges);
+        OptionalLong time = asTime(ranges.values());
+        if (time.isPresent()) {
+            return new Position(Kind.TIME_MILLIS, time.getAsLong()).within(session, partitions, ranges);
         }
         Map<TopicPartition, Long> times = kind == Kind.TIME_MILLIS
                 ? Offsets.since(
@@ -81,16 +85,19 @@ public record Position(Kind kind, long value) {
         return offsets;
     }
 
-    /** Records show their timestamp as a number, which is recognized unless the offsets are as large. */
-    private boolean isTimestamp(Collection<Offsets.Range> ranges) {
-        return kind == Kind.OFFSET
-                && value >= FIRST_TIMESTAMP
-                && value <= LAST_TIMESTAMP
-                && ranges.stream().allMatch(range -> range.end() < FIRST_TIMESTAMP);
+    /** Returns the time that an offset stands for, in milliseconds or seconds, if no partition comes near such an offset. */
+    private OptionalLong asTime(Collection<Offsets.Range> ranges) {
+        if (kind != Kind.OFFSET || ranges.stream().anyMatch(range -> range.end() > value / 2)) {
+            return OptionalLong.empty();
+        }
+        long last = System.currentTimeMillis() + FUTURE_MAX.toMillis();
+        return LongStream.of(value, TimeUnit.SECONDS.toMillis(value))
+                .filter(millis -> millis >= FIRST_TIMESTAMP_MILLIS && millis <= last)
+                .findFirst();
     }
 
     /** Whether this is an offset that no partition has reached. */
     public boolean isBeyond(Collection<Offsets.Range> ranges) {
-        return kind == Kind.OFFSET && !isTimestamp(ranges) && ranges.stream().allMatch(range -> range.end() < value);
+        return kind == Kind.OFFSET && asTime(ranges).isEmpty() && ranges.stream().allMatch(range -> range.end() < value);
     }
 }

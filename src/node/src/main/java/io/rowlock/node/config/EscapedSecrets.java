@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Properties;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,8 @@ import org.postgresql.Driver;
 
 /**
  * Handles values in which Quarkus' escapes of a dollar sign make a difference. Releases up to format version 2 applied them to secrets
- * too, so a working password may be written as {@code a$$b} for {@code a$b}. It keeps working if its database or key store accepts
- * only that reading.
+ * too, so a working password may be written as {@code a$$b} for {@code a$b}. That reading is used unless the database or
+ * the key store accepts the password as it is written.
  */
 final class EscapedSecrets {
 
@@ -61,7 +61,7 @@ final class EscapedSecrets {
         if (literal == null || literal.indexOf('$') < 0) {
             return;
         }
-        if (!ValueCleanup.isSecret(key)) {
+        if (!SecretValues.appliesTo(key)) {
             if (ESCAPE.matcher(literal).find()) {
                 warnings.accept(key + " has $$ or \\$, which is read as one $: write $$$$ for two");
             }
@@ -71,16 +71,15 @@ final class EscapedSecrets {
         if (literal.equals(escaped)) {
             return;
         }
-        Predicate<String> accepts = checkOf(key);
-        if (escaped != null && !accepts.test(literal) && accepts.test(escaped)) {
+        if (escaped != null && key.equals(Administrator.PASSWORD)) {
+            warnings.accept(key + " is taken as written. If an earlier release created the administrator, its password has"
+                    + " one $ for each $$ and \\$, until you run rowlock user set-password");
+        } else if (escaped == null) {
+            warnings.accept(key + " is taken as written, including a ${...} that names no variable");
+        } else if (!isAccepted(key, literal)) {
             corrected.put(key, escaped);
-            warnings.accept(key + " is accepted only with $$ and \\$ read as one $: write the secret without escapes");
-        } else if (escaped != null && key.equals(Administrator.PASSWORD)) {
-            warnings.accept(
-                    key + " is taken as written. If an earlier release created the administrator, its password has"
-                            + " one $ for each $$ and \\$, until you run rowlock user set-password");
-        } else {
-            warnings.accept(key + " is taken as written, with each $$, \\$ and ${...} that names no variable");
+            warnings.accept(key + " is read with $$ and \\$ as one $, because no database or key store accepted it as written:"
+                    + " write $$$$ for two");
         }
     }
 
@@ -93,23 +92,29 @@ final class EscapedSecrets {
     }
 
     /** Returns whether the database or key store of a setting accepts a password. False if that is unknown. */
-    private Predicate<String> checkOf(String key) {
+    private boolean isAccepted(String key, String password) {
         if (!key.endsWith(PASSWORD)) {
-            return password -> false;
+            return false;
         }
         String prefix = key.substring(0, key.length() - PASSWORD.length());
         String url = text(prefix + (key.startsWith(OutboxSources.PREFIX) ? "url" : "jdbc.url"));
         String store = text(prefix + (prefix.endsWith("-") ? "file" : "path"));
-        if (url != null && DatabaseUrl.isForPostgres(url)) {
-            return password -> logsIn(url, text(prefix + "username"), password);
-        }
-        return password -> store != null && opens(store, password);
+        return url != null && DatabaseUrl.isForPostgres(url)
+                ? logsIn(url, prefix, password)
+                : store != null && opens(store, password);
     }
 
-    private static boolean logsIn(String url, @Nullable String user, String password) {
+    private boolean logsIn(String url, String prefix, String password) {
         Properties login = new Properties();
+        String additional = prefix + "jdbc.additional-jdbc-properties.";
+        for (String key : config.getPropertyNames()) {
+            if (key.startsWith(additional)) {
+                login.setProperty(key.substring(additional.length()), Objects.requireNonNullElse(text(key), ""));
+            }
+        }
         login.setProperty("loginTimeout", LOGIN_TIMEOUT_SECONDS);
         login.setProperty(PASSWORD, password);
+        String user = text(prefix + "username");
         if (user != null) {
             login.setProperty("user", user);
         }

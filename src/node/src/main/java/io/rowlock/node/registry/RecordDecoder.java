@@ -27,11 +27,17 @@ public interface RecordDecoder {
             return !mayBeNumbers || subjects.anyMatch(this::isSubject);
         }
 
-        /** A subject is named after the topic and the field. For values, the record's type may replace the field. */
+        /**
+         * A subject is named after a topic and either the field or the record's type. The name of a dead-letter topic or of a copy
+         * usually contains that of its source.
+         */
         private boolean isSubject(String subject) {
-            return (subject.endsWith("-key") || subject.endsWith("-value"))
-                    ? subject.equals(topic + (isKey ? "-key" : "-value"))
-                    : !isKey && subject.startsWith(topic + "-");
+            String suffix = isKey ? "-key" : "-value";
+            if (subject.endsWith(suffix)) {
+                String source = subject.substring(0, subject.length() - suffix.length());
+                return ("-" + topic + "-").replace('.', '-').contains(("-" + source + "-").replace('.', '-'));
+            }
+            return subject.startsWith(topic + "-") && !subject.endsWith(isKey ? "-value" : "-key");
         }
     }
 

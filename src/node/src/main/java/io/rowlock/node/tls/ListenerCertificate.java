@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ListenerCertificate {
     private static final System.Logger LOG = System.getLogger(ListenerCertificate.class.getName());
 
-    private record Loaded(String fingerprint, TlsMaterial material, SslContext server, SslContext client) {}
+    private record Loaded(String fingerprint, TlsMaterial material, Instant expiry, SslContext server, SslContext client) {}
 
     private final String listener;
     private final TlsSettings settings;
@@ -65,7 +65,7 @@ final class ListenerCertificate {
     }
 
     Instant expiry() {
-        return loaded.material().nextExpiry(now());
+        return loaded.expiry();
     }
 
     /** Switches to the files' content if it has changed and is usable. Logs each problem once. Blocks. */
@@ -88,11 +88,11 @@ final class ListenerCertificate {
             }
         }
         warnOfExpiredIssuers(loaded.material());
-        if (!loggedExpiry && now().isAfter(expiry())) {
+        if (!loggedExpiry && now().isAfter(loaded.material().expiry())) {
             loggedExpiry = true;
             LOG.log(
                     ERROR,
-                    "The certificate of listener " + listener + " expired at " + expiry()
+                    "The certificate of listener " + listener + " expired at " + loaded.material().expiry()
                             + ", so new connections fail: replace the files of " + settings.prefix() + ".*");
         }
     }
@@ -104,7 +104,7 @@ final class ListenerCertificate {
             // The JDK's default would accept any publicly issued certificate.
             throw new GeneralSecurityException("client-auth needs a trust-store");
         }
-        Loaded next = new Loaded(fingerprint, material, contexts.server(material), contexts.client(material));
+        Loaded next = new Loaded(fingerprint, material, material.nextExpiry(now()), contexts.server(material), contexts.client(material));
         LOG.log(
                 INFO,
                 "Listener " + listener + " uses the certificate " + material + ", valid until " + material.expiry()

@@ -27,11 +27,11 @@ record TlsMaterial(
         return chain.get(0).getNotAfter().toInstant();
     }
 
-    /** Returns when the next certificate of the chain expires. It ignores issuers that have expired already. */
-    Instant nextExpiry(Instant now) {
+    /** Returns when the next certificate of the chain expires. It ignores issuers that had expired when the files were loaded. */
+    Instant nextExpiry(Instant loaded) {
         return chain.stream()
                 .map(certificate -> certificate.getNotAfter().toInstant())
-                .filter(end -> end.isAfter(now) && end.isBefore(expiry()))
+                .filter(end -> end.isAfter(loaded) && end.isBefore(expiry()))
                 .min(Comparator.naturalOrder())
                 .orElse(expiry());
     }

@@ -1,6 +1,7 @@
 package io.rowlock.node.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.testkit.TestCertificate;
 import java.io.OutputStream;
@@ -30,18 +31,17 @@ class DollarSignsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"wq7$$Lm2", "$$$", "a\\$b", "a$b$", "a${b", "a${b}c", "a${b:c}d", "$${b}", "a${x::y}", "${a"})
+            strings = {"wq7$$Lm2", "$$$", "a\\$b", "a$b$", "a${b", "a${b}c", "$${b}", "a${x::y}", "${a"})
     void aSecretIsTakenAsWritten(String secret) {
         node.environment.put("ROWLOCK_SECURITY_ADMIN_PASSWORD", secret);
         assertThat(password(node.read())).isEqualTo(secret);
 
         node.environment.remove("ROWLOCK_SECURITY_ADMIN_PASSWORD");
         node.environment.put("GENERATED", secret);
-        NodeConfigReader.Result result = node.read(
-                Administrator.PASSWORD + "=${GENERATED}", DATABASE_PASSWORD + "=" + secret.replace("\\", "\\\\"));
+        NodeConfigReader.Result result = node.read(Administrator.PASSWORD + "=${GENERATED}");
 
         assertThat(password(result)).isEqualTo(secret);
-        assertThat(node.quarkusValue(DATABASE_PASSWORD)).isEqualTo(secret);
+        assertThat(password(secret.replace("\\", "\\\\"))).isEqualTo(secret);
         assertThat(result.warnings()).noneMatch(warning -> warning.contains(secret));
     }
 
@@ -53,6 +53,17 @@ class DollarSignsTest {
         assertThat(password("${FIRST}")).isEqualTo("${UNSET_ONE}");
         assertThat(password("a-${SECOND}-${SECOND:c}")).isEqualTo("a-b$$-b$$");
         assertThat(password("${UNSET:fallback}")).isEqualTo("fallback");
+        assertThat(password("a-${UNSET:b}")).isEqualTo("a-b");
+        assertThat(password("${UNSET:${SECOND}}/${SECOND:${UNSET}}")).isEqualTo("b$$/b$$");
+        assertThatThrownBy(() -> password("${UNSET:${UNSET_TOO}}")).hasMessageContaining("not set");
+    }
+
+    @Test
+    void aPasswordThatCannotBeCheckedKeepsItsEscapes() {
+        NodeConfigReader.Result result = node.read(Administrator.PASSWORD + "=plain", DATABASE_PASSWORD + "=a$$b");
+
+        assertThat(node.quarkusValue(DATABASE_PASSWORD)).isEqualTo("a$b");
+        assertThat(result.warnings()).singleElement().asString().contains("write $$$$ for two");
     }
 
     private String password(String written) {

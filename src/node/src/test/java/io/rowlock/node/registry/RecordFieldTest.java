@@ -2,6 +2,7 @@ package io.rowlock.node.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,10 +21,18 @@ class RecordFieldTest {
             false, 8,  orders-value,      true
             false, 8,  orders-shop.Order, true
             false, 8,  shop.Order,        false
+            true,  8,  orders-shop.Key,   true
+            true,  8,  order-key,         false
             false, 20, users-value,       true
             """)
     void plainNumbersNeedASchemaOfTheirTopic(boolean isKey, int length, String subject, boolean decoded) {
         assertThat(new RecordDecoder.Field("orders", isKey).mayHave(Stream.of(subject), length))
                 .isEqualTo(decoded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders-dlq", "dead-letter-topic-orders", "eu.orders"})
+    void aCopyHasTheSchemasOfItsSource(String topic) {
+        assertThat(new RecordDecoder.Field(topic, true).mayHave(Stream.of("orders-key"), 8)).isTrue();
     }
 }

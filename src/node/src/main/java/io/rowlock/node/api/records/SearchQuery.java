@@ -54,8 +54,8 @@ final class SearchQuery {
             }
             matcher = text -> pattern.test(new CancellableText(text, cancelled));
         } else {
-            // Unlike the lower case, the upper case of a letter does not depend on its neighbours.
-            UnaryOperator<String> fold = text -> exactCase ? text : text.toUpperCase(Locale.ROOT);
+            // Neither case alone is unique: sigma has two lower cases, and sharp s has two upper cases.
+            UnaryOperator<String> fold = text -> exactCase ? text : text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);
             List<String> wanted = Stream.of(query, Spellings.composed(query))
                     .map(fold)
                     .distinct()

@@ -153,7 +153,7 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             Map<TopicPartition, Offsets.Range> ranges = Offsets.allRanges(session, partitions);
             if (start.isBeyond(ranges.values())) {
                 terminal.note("No partition has reached offset " + start.value() + ", so reading starts at the end."
-                        + " For a time, write milliseconds, or a text such as 2026-01-31T08:00:00Z.");
+                        + " Write a time as in 2026-01-31T08:00:00Z.");
             }
             start.resolve(session, partitions).forEach((id, offset) -> starts.put(id, StartOffset.at(offset)));
             return session.client().consumer(config, Subscription.partitions(starts));

@@ -2,6 +2,8 @@ package io.rowlock.node.cli.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.client.RecordHeader;
+import java.io.ByteArrayOutputStream;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.node.admin.CommandException;
 import io.rowlock.node.cli.terminal.Escapes;
@@ -9,7 +11,6 @@ import io.rowlock.node.cli.terminal.Terminal;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records by a pattern such as {@code %p %o %s\n}. */
@@ -63,10 +64,12 @@ final class RecordFormat {
     }
 
     private static byte[] headers(IncomingRecord record) {
-        return record.headers().stream()
-                .map(header -> header.name() + "=" + new String(orEmpty(header.value()), UTF_8))
-                .collect(Collectors.joining(","))
-                .getBytes(UTF_8);
+        ByteArrayOutputStream joined = new ByteArrayOutputStream();
+        for (RecordHeader header : record.headers()) {
+            joined.writeBytes(((joined.size() == 0 ? "" : ",") + header.name() + "=").getBytes(UTF_8));
+            joined.writeBytes(orEmpty(header.value()));
+        }
+        return joined.toByteArray();
     }
 
     private byte[] content(byte @Nullable [] bytes) {

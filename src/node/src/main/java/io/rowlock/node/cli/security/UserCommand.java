@@ -2,6 +2,7 @@ package io.rowlock.node.cli.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.Arrays;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.node.admin.CommandException;
 import io.rowlock.node.admin.Users;
@@ -81,6 +82,9 @@ public final class UserCommand extends ClientCommand {
         if (password == null || password.length == 0) {
             throw CommandException.usage(
                     "The password is empty: type it at a terminal, or write it to standard input.");
+        }
+        if (!Arrays.equals(new String(password, UTF_8).getBytes(UTF_8), password)) {
+            throw CommandException.usage("The password is not UTF-8, so Kafka's clients could not send it: save it as UTF-8.");
         }
         return password;
     }

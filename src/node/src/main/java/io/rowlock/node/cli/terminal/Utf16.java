@@ -1,8 +1,10 @@
 package io.rowlock.node.cli.terminal;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 
+import java.util.regex.Pattern;
 import io.rowlock.node.admin.CommandException;
 import java.nio.charset.Charset;
 import java.util.Arrays;
@@ -16,6 +18,9 @@ final class Utf16 {
 
     private static final List<String> UTF_32_MARKS = List.of("fffe0000", "0000feff");
 
+    /** ASCII lines with a zero byte before each LF, which would also be valid UTF-16 with CJK characters. */
+    private static final Pattern ZERO_TERMINATED_LINES = Pattern.compile("(?:[ -~]++\\x00\\n)++[ -~]*+");
+
     private Utf16() {}
 
     /**
@@ -26,6 +31,9 @@ final class Utf16 {
     static @Nullable Charset detect(byte[] sample) {
         if (UTF_32_MARKS.contains(HexFormat.of().formatHex(Arrays.copyOf(sample, Math.min(4, sample.length))))) {
             throw CommandException.usage("The input is in UTF-32: save it as UTF-8.");
+        }
+        if (ZERO_TERMINATED_LINES.matcher(new String(sample, ISO_8859_1)).matches()) {
+            return null;
         }
         for (Charset order : List.of(UTF_16LE, UTF_16BE)) {
             String text = new String(sample, 0, sample.length & ~1, order);

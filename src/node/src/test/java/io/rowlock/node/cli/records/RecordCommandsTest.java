@@ -43,6 +43,8 @@ class RecordCommandsTest extends OnOneNode {
         command().input(lines).run("produce copy --from-json");
 
         assertThat(run("consume copy -e --json")).isEqualTo(lines);
+        command().input("{\"value\":1,\"headers\":[{\"name\":\"h\",\"valueBase64\":\"/w==\"}]}").run("produce raw --from-json");
+        assertThat(command().run("consume raw -e -f %h").bytes()).containsExactly('h', '=', 0xff);
         assertThat(command().run("consume copy -n 1").bytes()).containsExactly(0xff, 0, '\n', '\n');
         assertThat(command().typing().run("consume copy -n 1 -f %k").out()).isEqualTo("a\\u001b\"");
     }
@@ -59,11 +61,12 @@ class RecordCommandsTest extends OnOneNode {
         assertThat(run("consume timed -e --from 1970-01-01T00:00:01.5Z")).isEqualTo("1\n2\n");
         assertThat(run("consume timed -e --from 1d")).isEqualTo("2\n");
         assertThat(run("consume timed -e --from latest")).isEmpty();
-        assertThat(run("consume timed -e --from 1000000000000")).isEqualTo("2\n");
-        assertThat(run("group reset-offsets timing --topic timed --to 1000000000000 --yes --json"))
+        assertThat(run("consume timed -e --from 1500000000000")).isEqualTo("2\n");
+        assertThat(run("consume timed -e --from 1500000000")).isEqualTo("2\n");
+        assertThat(run("group reset-offsets timing --topic timed --to 1500000000000 --yes --json"))
                 .isNotEmpty();
         assertThat(run("consume timed -e -g timing")).isEqualTo("2\n");
-        assertThat(command().run("consume timed -e --from 1798300000").err()).contains("No partition has reached");
+        assertThat(command().run("consume timed -e --from 1000000000000").err()).contains("No partition has reached");
     }
 
     @Test

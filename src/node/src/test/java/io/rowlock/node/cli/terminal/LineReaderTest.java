@@ -58,7 +58,7 @@ class LineReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a\rb\nc", "k\0v\nl\0w", "\0\0\0\0\1a\n\0\0\0\0\1b", "\1\r\2"})
+    @ValueSource(strings = {"a\rb\nc", "k\0v\nl\0w", "\0\0\0\0\1a\n\0\0\0\0\1b", "\1\r\2", "ab\0\ncd\0\n"})
     void otherBytesStayAsTheyAre(String input) {
         assertThat(lines(input.getBytes(ISO_8859_1), ISO_8859_1)).containsExactly(input.split("\n"));
     }
