@@ -143,11 +143,18 @@ final class ConnectedFile {
                 .until(() -> committed(brokers).size() > count);
     }
 
-    /** Waits for the last line, and checks that the topic has each line once and in order. */
+    /**
+     * Waits for the last line, and checks that the topic has each line once and in order. Only a lack of progress fails the wait: a
+     * restarted worker may first wait for its predecessor's transaction to time out.
+     */
     void awaitExactlyOnceInTopic(Brokers brokers) {
-        List<Integer> found = Wait.await("the last line in " + topic())
-                .pollInterval(Duration.ofMillis(500))
-                .until(() -> committed(brokers), committed -> committed.contains(lines - 1));
+        List<Integer> found = List.of();
+        while (!found.contains(lines - 1)) {
+            int before = found.size();
+            found = Wait.await("more than " + before + " lines in " + topic())
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> committed(brokers), committed -> committed.size() > before);
+        }
         assertThat(found).isEqualTo(IntStream.range(0, lines).boxed().toList());
     }
 
