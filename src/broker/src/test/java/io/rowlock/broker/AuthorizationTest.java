@@ -136,6 +136,31 @@ class AuthorizationTest {
     }
 
     @Test
+    void aProduceNeedsItsTransactionalIdOnlyForATransactionalBatch() throws IOException {
+        secured.enforce(allow(WRITE, TOPIC, MINE));
+        ProduceRequest plain = BrokerClient.toProduce(mine, 0, -1, BrokerClient.batch(1));
+        ProduceRequest transactional = BrokerClient.toProduce(
+                mine, 0, -1, BrokerClient.batch(1).producer(1, (short) 0, 0).transactional());
+
+        assertThat(errorOf(plain.setTransactionalId("t"))).isEqualTo(NONE);
+        assertThat(errorOf(transactional.setTransactionalId("t")))
+                .isEqualTo(ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.code());
+    }
+
+    @Test
+    void theZeroTopicIdIsUnknownAlsoWithoutRights() throws IOException {
+        secured.enforce();
+
+        assertThat(errorOf(BrokerClient.toProduce(new UUID(0, 0), 0, -1, BrokerClient.batch(1))))
+                .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID.code());
+    }
+
+    private short errorOf(ProduceRequest request) throws IOException {
+        ProduceResponse response = (ProduceResponse) client.ask(ApiKey.PRODUCE, 13, request);
+        return response.responses().get(0).partitionResponses().get(0).errorCode();
+    }
+
+    @Test
     void aDeniedProduceWithoutAcksClosesTheConnection() throws IOException {
         secured.enforce();
         try (BrokerClient producer = new BrokerClient(secured.broker)) {

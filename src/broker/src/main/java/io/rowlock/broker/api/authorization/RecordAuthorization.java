@@ -13,6 +13,7 @@ import static io.rowlock.broker.security.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.broker.security.acl.AclOperation.READ;
 import static io.rowlock.broker.security.acl.AclOperation.WRITE;
 
+import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.acl.Access;
@@ -66,7 +67,7 @@ public final class RecordAuthorization {
                         RecordAuthorization::failed));
         return (context, request, reply, handler) -> {
             String id = request.transactionalId();
-            ErrorCode error = id == null ? ErrorCode.NONE : checkTransactionalId(context.access(), WRITE, id);
+            ErrorCode error = (id == null || !hasTransactionalBatch(request)) ? ErrorCode.NONE : checkTransactionalId(context.access(), WRITE, id);
             if (error == ErrorCode.NONE) {
                 topics.apply(context, request, reply, handler);
             } else {
@@ -74,6 +75,20 @@ public final class RecordAuthorization {
                         new ProduceResponse().setResponses(map(request.topicData(), topic -> failed(topic, error))));
             }
         };
+    }
+
+    /** The handler uses the transactional id only for such a batch. It rejects a partition with more than one batch. */
+    private static boolean hasTransactionalBatch(ProduceRequest request) {
+        for (TopicProduceData topic : request.topicData()) {
+            for (ProduceRequest.PartitionProduceData partition : topic.partitionData()) {
+                if (partition.records() instanceof BufferRecords records
+                        && records.sizeInBytes() >= RecordBatch.HEADER_BYTES
+                        && new RecordBatch(records.buffer()).isTransactional()) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private static TopicProduceResponse failed(TopicProduceData topic, ErrorCode error) {
