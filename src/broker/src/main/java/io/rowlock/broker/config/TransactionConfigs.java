@@ -30,7 +30,7 @@ final class TransactionConfigs {
             .validatedBy(atLeast(1))
             .importance(LOW)
             .documented(
-                    "The number of transactional ids on a node at which it rejects new ones with POLICY_VIOLATION.");
+                    "The number of transactional ids on a node at which a new one replaces the longest-idle finished one.");
     /** Rowlock's own. */
     static final Setting MAX_PARTITIONS = Setting.named("transaction.max.partitions", INT, "10000")
             .validatedBy(atLeast(1))

@@ -37,6 +37,9 @@ public final class TransactionCoordinator {
     /** The persisted states that a query found, or an error. */
     public record Found(ErrorCode error, List<TransactionSnapshot> states) {}
 
+    /** The share of the heap for the ids. It leaves room for those of failed nodes. */
+    private static final int HEAP_DIVISOR = 8;
+
     private final List<TransactionShard> shards;
     private final Clock clock;
 
@@ -61,7 +64,7 @@ public final class TransactionCoordinator {
                 store,
                 producerIds,
                 markers,
-                new TransactionQuota(settings.maxIds(), clock),
+                new TransactionQuota(settings.maxIds(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, clock),
                 guard,
                 random,
                 clock,

@@ -57,6 +57,9 @@ final class TransactionEntry {
 
     MarkerSender.@Nullable Delivery markers;
 
+    /** Null unless the quota may evict this id. */
+    TransactionQuota.@Nullable Candidate candidate;
+
     TransactionEntry(TransactionSnapshot current, int slot, long nowNanos) {
         this.retryWriteNanos = nowNanos;
         this.id = current.transactionalId();
@@ -68,11 +71,13 @@ final class TransactionEntry {
         return persistedVersion == version;
     }
 
+    /** Whether the id may be deleted: all its markers are written, and no request waits for it. */
+    boolean isFinished() {
+        return isPersisted() && waiters.isEmpty() && !current.state().isUnfinished();
+    }
+
     /** Whether nothing can happen to this id without a request. */
     boolean isIdle() {
-        return isPersisted()
-                && waiters.isEmpty()
-                && !completionUnwritten
-                && !current.state().isUnfinished();
+        return isFinished() && !completionUnwritten;
     }
 }

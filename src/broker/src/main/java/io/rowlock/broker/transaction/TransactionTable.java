@@ -191,6 +191,7 @@ final class TransactionTable {
             sendMarkers(entry);
         }
         List<TransactionEntry.Waiter> ready = takeReadyWaiters(entry);
+        updateCandidate(entry);
         if (!entry.isIdle()) {
             active.add(entry);
             scheduleCheck();
@@ -202,6 +203,37 @@ final class TransactionTable {
         for (TransactionEntry.Waiter waiter : ready) {
             finish(entry, waiter);
         }
+    }
+
+    private void updateCandidate(TransactionEntry entry) {
+        if (!entry.isFinished() || entry.current.state() == TransactionState.DEAD) {
+            withdrawCandidate(entry);
+        } else if (entry.candidate == null) {
+            entry.candidate =
+                    shared.quota().offer(entry.current, chosen -> shard.owner().execute(() -> evict(entry, chosen)));
+        }
+    }
+
+    private void withdrawCandidate(TransactionEntry entry) {
+        if (entry.candidate != null) {
+            shared.quota().withdraw(entry.candidate);
+            entry.candidate = null;
+        }
+    }
+
+    /** Another shard may have chosen the id. If a request has changed it since, it has another candidate or none. */
+    private void evict(TransactionEntry entry, TransactionQuota.Candidate chosen) {
+        if (chosen.equals(entry.candidate)) {
+            delete(entry);
+        }
+        shared.quota().evicted(chosen);
+    }
+
+    private void delete(TransactionEntry entry) {
+        change(
+                entry,
+                entry.current.finished(TransactionState.DEAD, shared.clock().wallMillis()));
+        advance(entry);
     }
 
     private void sendMarkers(TransactionEntry entry) {
@@ -317,8 +349,7 @@ final class TransactionTable {
         for (TransactionEntry entry : List.copyOf(entries.values())) {
             if (entry.isIdle()
                     && nowMs - entry.current.updatedAtMs() >= shared.settings().idExpirationMs()) {
-                change(entry, entry.current.finished(TransactionState.DEAD, nowMs));
-                advance(entry);
+                delete(entry);
             }
         }
     }
@@ -339,6 +370,7 @@ final class TransactionTable {
     private void remove(TransactionEntry entry) {
         entries.remove(entry.id);
         active.remove(entry);
+        withdrawCandidate(entry);
         shared.quota().record(entry.current, null);
     }
 

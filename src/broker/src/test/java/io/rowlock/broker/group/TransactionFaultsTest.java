@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.store.SeenMarks;
 import io.rowlock.broker.config.TransactionSettings;
 import io.rowlock.broker.group.store.OffsetCommit;
 import io.rowlock.broker.group.store.OffsetKey;
+import io.rowlock.broker.group.store.TransactionSnapshot;
 import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
@@ -74,7 +75,7 @@ class TransactionFaultsTest {
                 new SimRandom(1),
                 node.clock,
                 node.scheduler);
-        node.start();
+        node.shards(3).start();
         Objects.requireNonNull(coordinator).start();
         assertThat(submit("t", new Init(60_000, -1, (short) -1))).containsExactly(ErrorCode.NONE);
         assertThat(submit("t", new Add(7, EPOCH, List.of(PARTITION, new PartitionId(new UUID(9, 9), 0)))))
@@ -248,6 +249,61 @@ class TransactionFaultsTest {
         node.elapse(Duration.ofSeconds(4));
         assertThat(sent).containsExactly(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
         assertThat(queued).containsExactly(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+    }
+
+    private List<String> listedIds() {
+        CompletableFuture<TransactionCoordinator.Found> found =
+                Objects.requireNonNull(coordinator).list().toCompletableFuture();
+        node.run();
+        return found.join().states().stream()
+                .map(TransactionSnapshot::transactionalId)
+                .toList();
+    }
+
+    @Test
+    void aNewIdEvictsAFinishedOneButNeverOneThatIsCompleting() {
+        Init init = new Init(60_000, -1, (short) -1);
+        leaderResponse = ErrorCode.NOT_ENOUGH_REPLICAS;
+        submit("t", new End(7, EPOCH, true, false));
+        node.elapse(Duration.ofSeconds(5));
+        assertThat(submit("other", init)).containsExactly(ErrorCode.POLICY_VIOLATION);
+
+        leaderResponse = ErrorCode.NONE;
+        node.elapse(Duration.ofSeconds(5));
+        // Some of these ids belong to another shard than the one that they evict.
+        for (int checkpoint = 0; checkpoint < 20; checkpoint++) {
+            String id = "checkpoint-" + checkpoint;
+            assertThat(submit(id, init)).containsExactly(ErrorCode.NONE);
+            assertThat(submit(id, new Add(7, EPOCH, List.of(PARTITION)))).containsExactly(ErrorCode.NONE);
+            assertThat(submit(id, new End(7, EPOCH, true, false))).containsExactly(ErrorCode.NONE);
+            assertThat(listedIds()).containsExactly(id);
+        }
+        assertThat(submit("t", new Add(7, EPOCH, List.of(PARTITION))))
+                .containsExactly(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
+
+        node.start();
+        node.elapse(Duration.ofSeconds(5));
+        assertThat(listedIds()).as("the ids in the store").containsExactly("checkpoint-19");
+        assertThat(submit("t", init)).containsExactly(ErrorCode.NONE);
+        assertThat(listedIds()).containsExactly("t");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CUT", "RESPONSE_LOST", "LATE", "TIMED_OUT"})
+    void anEvictedIdCanReturnWhileItsDeletionHasAnUnknownOutcome(FaultyGroupStore.Line fault) {
+        Init init = new Init(60_000, -1, (short) -1);
+        submit("t", new End(7, EPOCH, true, false));
+        node.store.line = fault;
+        submit("other", init);
+        node.elapse(Duration.ofSeconds(5));
+        node.store.heal();
+        node.elapse(Duration.ofSeconds(10));
+        assertThat(submit("t", init)).containsExactly(ErrorCode.NONE);
+        node.store.land();
+
+        node.start();
+        node.elapse(Duration.ofSeconds(5));
+        assertThat(listedIds()).containsExactly("t");
     }
 
     @Test
