@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import org.jose4j.base64url.Base64Url;
 import org.jose4j.jwa.AlgorithmConstraints;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.VerificationJwkSelector;
@@ -31,6 +32,11 @@ final class JwtValidator {
 
     /** Longer lifetimes are cut to this, which timers can represent. */
     private static final long MAX_LIFETIME_SECONDS = Duration.ofDays(10_000).toSeconds();
+
+    /** Leaves room for a certificate chain. */
+    private static final int HEADER_CHARS_MAX = 32 << 10;
+
+    private static final int HEADER_DELIMITERS_MAX = 500;
 
     /** Asymmetric only: with HMAC, anyone who can read the JWKS could sign. */
     private final AlgorithmConstraints algorithms = new AlgorithmConstraints(
@@ -69,12 +75,27 @@ final class JwtValidator {
         JsonWebSignature jws = new JsonWebSignature();
         jws.setAlgorithmConstraints(algorithms);
         try {
+            if (hasOversizedHeader(token)) {
+                return Optional.empty();
+            }
             jws.setCompactSerialization(token);
             algorithms.checkConstraint(jws.getAlgorithmHeaderValue());
             return Optional.of(new Unverified(jws, jws.getKeyIdHeaderValue()));
         } catch (JoseException | RuntimeException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** The header is parsed before the signature is verified, and its tree could take 50 times the size of its text. */
+    private static boolean hasOversizedHeader(String token) {
+        // jose4j decodes the part before the first dot.
+        String header = Base64Url.decodeToUtf8String(token.substring(0, Math.max(0, token.indexOf('.'))));
+        // Its parser needs no commas between values, so each quote and space counts too.
+        return header.length() > HEADER_CHARS_MAX
+                || header.chars()
+                                .filter(c -> c <= ' ' || "{[,:\"".indexOf(c) >= 0)
+                                .count()
+                        > HEADER_DELIMITERS_MAX;
     }
 
     private CompletionStage<LoginStep> verifyWithJwks(Unverified token, Executor threads) {

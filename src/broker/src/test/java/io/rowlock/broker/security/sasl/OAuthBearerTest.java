@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -145,6 +146,19 @@ class OAuthBearerTest {
                     .anyMatch(line -> line.contains(reason))
                     .noneMatch(line -> line.contains("eyJ"));
         }
+    }
+
+    @Test
+    void aHeaderWithManyValuesIsNotParsed() throws Exception {
+        JsonWebSignature jws = unsigned(claims -> {});
+        jws.setAlgorithmHeaderValue("RS256");
+        jws.setKeyIdHeaderValue(key.getKeyId());
+        jws.setKey(key.getPrivateKey());
+        jws.getHeaders().setObjectHeaderValue("chain", Collections.nCopies(4, "A".repeat(2_000)));
+        assertThat(login(jws.getCompactSerialization()).errorCode()).isZero();
+
+        jws.getHeaders().setObjectHeaderValue("chain", Collections.nCopies(1_000, Map.of()));
+        assertRejected(jws.getCompactSerialization(), "not a JWT");
     }
 
     /** Gives Kafka's client the token in its JAAS options. */
