@@ -15,13 +15,17 @@ import java.util.function.Supplier;
  * @param commitTimeout {@code offsets.commit.timeout.ms}: how long a commit, fetch or deletion waits for the store
  * @param offsetsRetention {@code offsets.retention.minutes}: how long the offsets of an empty group are retained
  * @param retentionCheckInterval {@code offsets.retention.check.interval.ms}: the interval of offset expiry
+ * @param memoryBytes the limit on the memory of all groups
  */
 public record CoordinatorSettings(
         ClassicGroupSettings groups,
         Supplier<GroupDefaults> defaults,
         Duration commitTimeout,
         Duration offsetsRetention,
-        Duration retentionCheckInterval) {
+        Duration retentionCheckInterval,
+        long memoryBytes) {
+
+    private static final int HEAP_DIVISOR = 4;
 
     /** Reads the settings from the broker configuration. */
     public static CoordinatorSettings of(Supplier<BrokerSettings> settings) {
@@ -35,6 +39,7 @@ public record CoordinatorSettings(
                 () -> settings.get().groupDefaults(),
                 Duration.ofMillis(values.commitTimeoutMs()),
                 Duration.ofMinutes(values.offsetsRetentionMinutes()),
-                Duration.ofMillis(values.retentionCheckIntervalMs()));
+                Duration.ofMillis(values.retentionCheckIntervalMs()),
+                Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
     }
 }

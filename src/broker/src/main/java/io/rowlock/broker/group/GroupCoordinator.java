@@ -108,9 +108,10 @@ public final class GroupCoordinator {
         List<GroupShard> parts = new ArrayList<>();
         this.nodeId = nodeId;
         slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), nodeId);
+        GroupMemoryQuota memory = new GroupMemoryQuota(settings.memoryBytes(), ports.clock());
         for (int i = 0; i < owners.size(); i++) {
             parts.add(new GroupShard(
-                    store, owners.get(i), ports, settings, restorers, limits, slotManager, i, owners.size()));
+                    store, owners.get(i), ports, settings, restorers, limits, memory, slotManager, i, owners.size()));
         }
         shards = List.copyOf(parts);
         shards.forEach(slotManager::add);

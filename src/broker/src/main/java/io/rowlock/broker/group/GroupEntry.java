@@ -32,6 +32,9 @@ final class GroupEntry {
     /** The generation that {@link #pollNewGeneration} saw last. */
     private int generation;
 
+    /** The memory that the quota counts for this group. */
+    private long chargedBytes;
+
     GroupEntry(Group group, @Nullable StoredGroup persisted) {
         this.group = group;
         this.persisted = persisted;
@@ -81,6 +84,15 @@ final class GroupEntry {
     /** Records the deletion of the empty group. A pending write still persists {@code before}. */
     void markDeleted(StoredGroup before) {
         beforeDeletion = before;
+    }
+
+    long chargedBytes() {
+        return chargedBytes;
+    }
+
+    void charge(GroupMemoryQuota quota, long bytes) {
+        quota.change(bytes - chargedBytes);
+        chargedBytes = bytes;
     }
 
     // Persistence

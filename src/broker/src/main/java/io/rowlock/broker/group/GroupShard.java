@@ -58,6 +58,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
             CoordinatorSettings settings,
             Map<GroupType, GroupCoordinator.Restorer> restorers,
             OperationQueue.Limits limits,
+            GroupMemoryQuota memory,
             SlotManager manager,
             int index,
             int count) {
@@ -66,7 +67,7 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
         this.ports = ports;
         this.settings = settings;
         this.queue = new OperationQueue(store, owner, ports.clock(), ports.scheduler(), this, limits);
-        this.groups = new GroupTable(owner, ports, settings, restorers, queue);
+        this.groups = new GroupTable(owner, ports, settings, restorers, queue, memory);
         this.pendingReload = new GroupsPendingReload(groups, queue, this::serves);
         this.groups.setReloader(pendingReload::add);
         this.offsets = new ShardRequests(owner, ports, settings.commitTimeout(), groups, queue, pendingReload);

@@ -45,6 +45,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
     private final GroupCoordinator.Ports ports;
     private final ShardContext context;
     private final OperationQueue queue;
+    private final GroupMemoryQuota memory;
     private final Map<String, GroupEntry> groups = new HashMap<>();
     /** The groups created for clients. Some may have been persisted since the last scan. */
     private final Set<GroupEntry> unpersisted = new HashSet<>();
@@ -59,17 +60,30 @@ final class GroupTable implements GroupWriteOperation.Listener {
             GroupCoordinator.Ports ports,
             CoordinatorSettings settings,
             Map<GroupType, GroupCoordinator.Restorer> restorers,
-            OperationQueue queue) {
+            OperationQueue queue,
+            GroupMemoryQuota memory) {
         this.owner = owner;
         this.ports = ports;
         this.context = new ShardContext(owner, ports, settings, restorers, this);
         this.queue = queue;
+        this.memory = memory;
         this.lastPruneNanos = now() - PRUNE_INTERVAL.toNanos();
     }
 
     @Nullable
     GroupEntry find(String groupId) {
         return groups.get(groupId);
+    }
+
+    /** Whether the memory quota allows a new group, for null, or more members and metadata in this one. */
+    boolean admitsGrowth(@Nullable GroupEntry entry) {
+        return memory.admitsGrowth(entry == null ? 0 : entry.chargedBytes());
+    }
+
+    private void charge(GroupEntry entry) {
+        if (groups.get(entry.groupId()) == entry) {
+            entry.charge(memory, GroupMemoryQuota.estimate(entry.group()));
+        }
     }
 
     /** Whether the limit allows another unpersisted group. */
@@ -89,14 +103,22 @@ final class GroupTable implements GroupWriteOperation.Listener {
     void restore(StoredGroup snapshot) {
         long now = now();
         GroupEntry entry = new GroupEntry(context.restore(snapshot), snapshot);
-        groups.put(snapshot.groupId(), entry);
+        GroupEntry replaced = groups.put(snapshot.groupId(), entry);
+        if (replaced != null) {
+            replaced.charge(memory, 0);
+        }
+        charge(entry);
         updateTimerOrDrop(entry, now);
     }
 
     /** Records that the store has the group. Creates an empty one if it is not loaded. */
     void markPersisted(String groupId) {
-        groups.computeIfAbsent(groupId, id -> new GroupEntry(context.classicGroup(GroupSnapshot.empty(id)), null))
-                .markPersisted();
+        GroupEntry entry = groups.computeIfAbsent(
+                groupId, id -> new GroupEntry(context.classicGroup(GroupSnapshot.empty(id)), null));
+        entry.markPersisted();
+        if (entry.chargedBytes() == 0) {
+            charge(entry);
+        }
     }
 
     /** Sets the task that reloads a group after a failed write. Call it before the first event. */
@@ -131,7 +153,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
             String groupId, GroupResolver<G> resolver, GroupEvent<? super G> event, boolean immediately) {
         GroupEntry entry = groups.get(groupId);
         G group = resolver.resolve(entry == null ? null : entry.group(), context);
-        if (entry == null && !hasRoom()) {
+        if ((entry == null && !hasRoom()) || (event.mayGrow() && !admitsGrowth(entry))) {
             throw new GroupException(OperationQueue.TRY_AGAIN);
         }
         long now = now();
@@ -147,6 +169,10 @@ final class GroupTable implements GroupWriteOperation.Listener {
             DeferredResponse.sendAll(effects.responses(), now);
         } else {
             applyEffects(target, effects, now);
+        }
+        // The estimate visits all members, so plain heartbeats skip it.
+        if (event.mayGrow() || effects.write()) {
+            charge(target);
         }
         updateTimerOrDrop(target, now);
     }
@@ -265,6 +291,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
             long now = now();
             if (entry.group().nextDueNanos() <= now) {
                 applyEffects(entry, entry.group().onTimer(now), now);
+                charge(entry);
             }
             updateTimerOrDrop(entry, now);
         } catch (RuntimeException e) {
@@ -283,6 +310,7 @@ final class GroupTable implements GroupWriteOperation.Listener {
 
     void drop(GroupEntry entry) {
         entry.cancelTimer();
+        entry.charge(memory, 0);
         groups.remove(entry.groupId(), entry);
         unpersisted.remove(entry);
     }

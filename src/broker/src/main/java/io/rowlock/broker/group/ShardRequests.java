@@ -76,7 +76,7 @@ final class ShardRequests {
             Consumer<OffsetCommitResult> callback) {
         long now = groups.now();
         GroupEntry entry = groups.find(groupId);
-        ErrorCode error = entry == null ? checkNonMember(claim) : entry.group().checkCommit(claim, offsets, now);
+        ErrorCode error = entry == null ? checkNewGroup(claim) : entry.group().checkCommit(claim, offsets, now);
         if (error != ErrorCode.NONE) {
             callback.accept(OffsetCommitResult.failure(error));
             return;
@@ -96,9 +96,8 @@ final class ShardRequests {
             TransactionalOffsets offsets,
             Consumer<OffsetCommitResult> callback) {
         GroupEntry entry = groups.find(groupId);
-        ErrorCode error = entry == null
-                ? checkNonMember(claim)
-                : entry.group().checkTransactionalCommit(claim, offsets.offsets());
+        ErrorCode error =
+                entry == null ? checkNewGroup(claim) : entry.group().checkTransactionalCommit(claim, offsets.offsets());
         if (error != ErrorCode.NONE) {
             callback.accept(OffsetCommitResult.failure(error));
             return;
@@ -111,8 +110,11 @@ final class ShardRequests {
     }
 
     /** An unknown group accepts commits only from non-members. */
-    private static ErrorCode checkNonMember(MemberClaim claim) {
-        return claim.generation() < 0 ? ErrorCode.NONE : ErrorCode.GROUP_ID_NOT_FOUND;
+    private ErrorCode checkNewGroup(MemberClaim claim) {
+        if (claim.generation() >= 0) {
+            return ErrorCode.GROUP_ID_NOT_FOUND;
+        }
+        return groups.admitsGrowth(null) ? ErrorCode.NONE : OperationQueue.TRY_AGAIN;
     }
 
     void fetch(CommittedOffsetQuery query, MemberClaim claim, int slot, Consumer<OffsetFetchResult> callback) {

@@ -21,6 +21,7 @@ import io.rowlock.broker.group.classic.TestMember;
 import io.rowlock.broker.group.consumer.ConsumerGroup;
 import io.rowlock.broker.group.consumer.HeartbeatCommand;
 import io.rowlock.broker.group.consumer.HeartbeatResult;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
@@ -79,7 +80,8 @@ final class CoordinatorFixture {
             BrokerSettings.DEFAULTS::groupDefaults,
             COMMIT_TIMEOUT,
             RETENTION,
-            EXPIRY_INTERVAL);
+            EXPIRY_INTERVAL,
+            Long.MAX_VALUE);
 
     static final Duration TTL = Duration.ofSeconds(6);
 
@@ -129,6 +131,7 @@ final class CoordinatorFixture {
     private final OperationQueue.Limits limits;
     private List<SimOwner> owners = List.of();
     private int shards = 1;
+    private long memoryBytes = SETTINGS.memoryBytes();
     private @Nullable GroupCoordinator running;
     private boolean loaded;
     private long brokerEpoch;
@@ -191,6 +194,12 @@ final class CoordinatorFixture {
         return this;
     }
 
+    /** Sets the limit on the memory of all groups, from the next start. */
+    CoordinatorFixture memory(long bytes) {
+        memoryBytes = bytes;
+        return this;
+    }
+
     GroupCoordinator coordinator() {
         return Objects.requireNonNull(running);
     }
@@ -216,7 +225,13 @@ final class CoordinatorFixture {
         owners = fresh;
         GroupCoordinator started = new GroupCoordinator(
                 nodeId,
-                SETTINGS,
+                new CoordinatorSettings(
+                        SETTINGS.groups(),
+                        SETTINGS.defaults(),
+                        SETTINGS.commitTimeout(),
+                        SETTINGS.offsetsRetention(),
+                        SETTINGS.retentionCheckInterval(),
+                        memoryBytes),
                 store,
                 List.<OwnerExecutor>copyOf(fresh),
                 new GroupCoordinator.Ports(
@@ -422,7 +437,7 @@ final class CoordinatorFixture {
                         group,
                         true,
                         Runnable::run,
-                        (met, now) -> met.join(command, now, reply),
+                        GroupEvent.growing((met, now) -> met.join(command, now, reply)),
                         error -> reply.accept(JoinResult.failure(error, "")));
         return reply;
     }

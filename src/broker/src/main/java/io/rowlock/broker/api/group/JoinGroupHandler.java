@@ -5,6 +5,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.classic.JoinCommand;
 import io.rowlock.broker.group.classic.JoinResult;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.protocol.ErrorCode;
@@ -45,7 +46,7 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest, Join
                 request.groupId(),
                 request.memberId().isEmpty(),
                 context,
-                (group, now) -> group.join(command, now, callback),
+                GroupEvent.growing((group, now) -> group.join(command, now, callback)),
                 rejection -> onError.accept(
                         rejection == ErrorCode.GROUP_ID_NOT_FOUND ? ErrorCode.UNKNOWN_MEMBER_ID : rejection));
     }

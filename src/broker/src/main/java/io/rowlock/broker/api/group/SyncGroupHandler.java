@@ -5,6 +5,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.classic.SyncCommand;
 import io.rowlock.broker.group.classic.SyncResult;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.store.Bytes;
 import io.rowlock.protocol.ErrorCode;
@@ -41,7 +42,8 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest, Sync
                 request.groupId(),
                 false,
                 context,
-                (group, now) -> group.sync(command, now, callback),
+                GroupEvent.growingIf(
+                        !request.assignments().isEmpty(), (group, now) -> group.sync(command, now, callback)),
                 rejection -> onError.accept(clientError(rejection)));
     }
 

@@ -6,6 +6,7 @@ import io.rowlock.broker.api.group.GroupRequestStrings;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.epoch.EpochMember;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.share.ShareGroup;
 import io.rowlock.broker.group.share.ShareHeartbeat;
 import io.rowlock.broker.group.store.AssignedPartition;
@@ -62,8 +63,11 @@ final class ShareGroupHeartbeatHandler implements ApiHandler<ShareGroupHeartbeat
                 ShareGroup.resolver(groupId, request.memberEpoch() == EpochMember.JOIN_EPOCH)
                         .rejoinIfLost(request.memberEpoch()),
                 context,
-                (group, now) ->
-                        group.heartbeat(heartbeat, now, result -> reply.accept(response(heartbeat.memberId(), result))),
+                GroupEvent.growingIf(
+                        request.memberEpoch() >= EpochMember.JOIN_EPOCH
+                                && (request.subscribedTopicNames() != null || request.rackId() != null),
+                        (group, now) -> group.heartbeat(
+                                heartbeat, now, result -> reply.accept(response(heartbeat.memberId(), result)))),
                 error -> reply.accept(failure(error.error(), error.getMessage())));
     }
 

@@ -4,6 +4,8 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.group.epoch.EpochMember;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.streams.StreamsGroup;
 import io.rowlock.broker.group.streams.StreamsHeartbeat;
@@ -11,8 +13,10 @@ import io.rowlock.broker.group.streams.StreamsHeartbeat.Result;
 import io.rowlock.broker.group.streams.StreamsHeartbeat.TopicCreation;
 import io.rowlock.protocol.message.StreamsGroupHeartbeatRequest;
 import io.rowlock.protocol.message.StreamsGroupHeartbeatResponse;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** StreamsGroupHeartbeat, versions 0 and 1: a member joins, renews its session and receives its tasks, or leaves. */
 final class StreamsGroupHeartbeatHandler
@@ -52,8 +56,22 @@ final class StreamsGroupHeartbeatHandler
                 request.groupId(),
                 StreamsGroup.resolver(request.groupId(), heartbeat.topology()).rejoinIfLost(request.memberEpoch()),
                 context,
-                (group, now) -> group.heartbeat(heartbeat, now, result -> respond(context, result, reply)),
+                GroupEvent.growingIf(
+                        hasMetadata(request),
+                        (group, now) -> group.heartbeat(heartbeat, now, result -> respond(context, result, reply))),
                 reject);
+    }
+
+    /** A member sends these fields when it joins or when they change. */
+    private static boolean hasMetadata(StreamsGroupHeartbeatRequest request) {
+        return request.memberEpoch() >= EpochMember.JOIN_EPOCH
+                && Stream.of(
+                                request.topology(),
+                                request.clientTags(),
+                                request.userEndpoint(),
+                                request.processId(),
+                                request.rackId())
+                        .anyMatch(Objects::nonNull);
     }
 
     /** The response does not wait for the topics. A later one reports the outcome. */

@@ -23,6 +23,9 @@ public final class ClassicGroup implements ClassicProtocol {
     /** The limit on the protocols of one member. */
     public static final int PROTOCOLS_MAX = ClassicMember.PROTOCOLS_MAX;
 
+    /** A member's objects and ids, which {@link #bytes} leaves out. */
+    private static final long MEMBER_MEMORY_BYTES = 1 << 10;
+
     private final ClassicGroupMetadata state;
     private final Rebalance rebalance;
     private final JoinProcessor joining;
@@ -250,6 +253,11 @@ public final class ClassicGroup implements ClassicProtocol {
     @Override
     public long bytes() {
         return state.members().bytes() + state.members().assignedBytes();
+    }
+
+    @Override
+    public long memoryBytes() {
+        return bytes() + MEMBER_MEMORY_BYTES * (size() + state.pending().size());
     }
 
     /** Whether a member subscribes to the topic. Also true for consumers whose subscriptions cannot be parsed. */

@@ -257,6 +257,12 @@ public abstract class EpochGroup implements Group {
         return members.bytes() + details().length();
     }
 
+    /** Names are objects in sets, which take about three times their stored size. */
+    @Override
+    public final long memoryBytes() {
+        return 3 * bytes();
+    }
+
     @Override
     public final long nextDueNanos() {
         return nextDueNanos;

@@ -42,6 +42,9 @@ public interface Group {
     /** Estimates the largest size of a write of this group. */
     long bytes();
 
+    /** Estimates the heap that the members take. */
+    long memoryBytes();
+
     /** Returns when to call {@link #onTimer}, or {@link Long#MAX_VALUE}. Only an event can make it earlier. */
     long nextDueNanos();
 

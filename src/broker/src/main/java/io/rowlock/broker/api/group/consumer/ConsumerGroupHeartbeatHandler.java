@@ -7,6 +7,7 @@ import io.rowlock.broker.group.consumer.ConsumerGroup;
 import io.rowlock.broker.group.consumer.HeartbeatCommand;
 import io.rowlock.broker.group.consumer.HeartbeatResult;
 import io.rowlock.broker.group.epoch.EpochMember;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.store.AssignedPartition;
 import io.rowlock.protocol.ErrorCode;
@@ -52,8 +53,17 @@ record ConsumerGroupHeartbeatHandler(ConsumerGroupApis apis, TopicPatterns patte
                                 request.memberEpoch(),
                                 apis.settings().groups()),
                         context,
-                        (group, now) -> group.heartbeat(command, now, callback),
+                        GroupEvent.growingIf(
+                                hasMetadata(request), (group, now) -> group.heartbeat(command, now, callback)),
                         onError);
+    }
+
+    /** A member sends these fields when it joins or when they change. */
+    private static boolean hasMetadata(ConsumerGroupHeartbeatRequest request) {
+        return request.memberEpoch() >= EpochMember.JOIN_EPOCH
+                && (request.subscribedTopicNames() != null
+                        || request.subscribedTopicRegex() != null
+                        || request.rackId() != null);
     }
 
     private @Nullable GroupException check(ConsumerGroupHeartbeatRequest request, short version) {
