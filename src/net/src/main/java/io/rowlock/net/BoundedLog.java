@@ -31,7 +31,12 @@ public final class BoundedLog {
         log(level, message, null);
     }
 
+    /** An {@link OutOfMemoryError} is always logged, as an error, because a node exits when it sees one in its log. */
     public void log(System.Logger.Level level, Supplier<String> message, @Nullable Throwable cause) {
+        if (isOutOfMemory(cause)) {
+            logger.log(System.Logger.Level.ERROR, message.get(), cause);
+            return;
+        }
         if (!logger.isLoggable(level)) {
             return;
         }
@@ -45,6 +50,11 @@ public final class BoundedLog {
         } else {
             logger.log(level, text, cause);
         }
+    }
+
+    private static boolean isOutOfMemory(@Nullable Throwable failure) {
+        return failure instanceof OutOfMemoryError
+                || (failure != null && failure.getCause() instanceof OutOfMemoryError);
     }
 
     /** Returns the number of lines suppressed so far, or -1 if this line is suppressed too. */

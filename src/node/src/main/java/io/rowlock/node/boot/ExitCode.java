@@ -4,7 +4,7 @@ package io.rowlock.node.boot;
 public enum ExitCode {
     /** A clean exit without a signal. */
     OK(0),
-    /** A bug. The log has the details. */
+    /** A bug, or too little memory. The log has the details. */
     UNEXPECTED(1),
     /** A setting is unknown or wrong. */
     CONFIGURATION(2),

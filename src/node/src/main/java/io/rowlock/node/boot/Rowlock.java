@@ -40,6 +40,7 @@ public final class Rowlock {
             commands.add(new RebuildCommand());
             System.exit(RowlockCommand.execute(out, err, Rowlock::report, commands, args));
         }
+        OutOfMemoryExit.install();
         try {
             launch = Launch.begin(SettingArguments.apply(List.of(args)));
         } catch (Exception e) {
