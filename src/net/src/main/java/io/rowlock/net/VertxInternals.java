@@ -3,6 +3,8 @@ package io.rowlock.net;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.Future;
@@ -19,6 +21,7 @@ import io.vertx.core.net.impl.VertxEventLoopGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +96,15 @@ public final class VertxInternals {
     /** Returns the listening channel that accepted an HTTP connection, or null if it is unknown. */
     public static @Nullable Channel listeningChannel(HttpConnection connection) {
         return connection instanceof ConnectionBase base ? base.channel().parent() : null;
+    }
+
+    /** Puts a handler before Vert.x's own in an HTTP connection's pipeline, unless it has one of this type. */
+    public static <T extends ChannelHandler> void addHandlerOnce(
+            HttpConnection connection, Class<T> type, Supplier<T> create) {
+        ChannelHandlerContext own = ((ConnectionBase) connection).channelHandlerContext();
+        if (!own.isRemoved() && own.pipeline().get(type) == null) {
+            own.pipeline().addBefore(own.name(), null, create.get());
+        }
     }
 
     /** Closes an HTTP connection without waiting for its pending writes. */

@@ -7,13 +7,20 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Admits a request to a feature, or fails it. The body is not read yet. Thread-safe. */
+/** Admits a request to a feature, or fails it. Thread-safe. */
 final class Guards {
+
+    /** Room for headers and small bodies, even with the lowest limits. */
+    private static final int UPLOAD_BYTES_SPARE = 1 << 20;
+
+    /** All clients without a login count as one user. */
+    private static final String STRANGERS = "strangers";
 
     private final Supplier<@Nullable BrokerGateway> gateway;
     private final SourcePolicy sources;
     private final HttpLogins logins;
     private final RequestSlots slots;
+    private final TransferBudget uploads;
     private volatile boolean stopping;
 
     /** @param gateway supplies null while the node does not serve */
@@ -22,6 +29,10 @@ final class Guards {
         this.sources = new SourcePolicy(settings);
         this.logins = new HttpLogins(sources);
         this.slots = new RequestSlots(settings);
+        long bytes = Math.max(
+                2L * settings.maxBodyBytes() + UPLOAD_BYTES_SPARE,
+                (long) settings.maxRequests() * RequestSlots.SLOT_BYTES / 2);
+        this.uploads = new TransferBudget(bytes, TransferBudget.OwnTransfers.EVICT);
     }
 
     HttpLogins logins() {
@@ -38,7 +49,7 @@ final class Guards {
         return running;
     }
 
-    /** Only admitted requests to features with a login take slots, so that strangers cannot use them up. */
+    /** Checks the sender, before the body is read. */
     void admit(RoutingContext context, HttpFeature feature) {
         context.request().pause();
         BrokerGateway node = gateway();
@@ -50,16 +61,28 @@ final class Guards {
             return;
         }
         logins.identify(context, source, node)
-                .map(principal -> {
-                    slots.take(context);
-                    return new Caller(principal, source.client());
-                })
+                .map(principal -> new Caller(principal, source.client()))
                 .onFailure(context::fail)
                 .onSuccess(caller -> {
                     Callers.set(context, caller);
                     Gateways.set(context, node);
                     context.next();
                 });
+    }
+
+    void readBody(RoutingContext context, HttpFeature feature, int limit) {
+        Object user = feature.isPublic() ? STRANGERS : Callers.of(context).principal();
+        new BodyReader(context, limit, uploads, user).start();
+    }
+
+    /**
+     * Follows {@link #readBody}, so that a client that is slow to send holds no slot. Only requests to features with a
+     * login take slots, so that strangers cannot use them up.
+     */
+    void takeSlots(RoutingContext context, HttpFeature feature) {
+        if (!feature.isPublic()) {
+            slots.take(context, Callers.of(context).principal());
+        }
     }
 
     private static void forbid(@Nullable String reason) {

@@ -42,6 +42,7 @@ public final class HttpRoutes implements Handler<RoutingContext> {
 
     @Override
     public void handle(RoutingContext context) {
+        PipeliningLimit.ensureOn(context.request());
         String path;
         try {
             path = context.normalizedPath();

@@ -23,6 +23,8 @@ final class MountedFeature {
     /** A request without a login needs room only for a username and a password. */
     private static final int PUBLIC_BODY_BYTES = 8 << 10;
 
+    private static final String ADMITTED = "rowlock.admitted";
+
     private final Vertx vertx;
     private final HttpFeature feature;
     private final ErrorResponses errors;
@@ -39,7 +41,11 @@ final class MountedFeature {
         this.bodyLimit = feature.isPublic() ? PUBLIC_BODY_BYTES : settings.maxBodyBytes();
         this.root = Router.router(vertx);
         root.route().handler(context -> guards.admit(context, feature));
-        root.route().handler(new BodyReader(bodyLimit)).handler(BodyReader::finish);
+        root.route().handler(context -> guards.readBody(context, feature, bodyLimit));
+        root.route().handler(context -> {
+            guards.takeSlots(context, feature);
+            context.put(ADMITTED, true).next();
+        });
         root.route(feature.path() + "*").handler(this::dispatch).failureHandler(this::dispatchFailure);
         root.route().failureHandler(this::sendError);
         List.of(400, 404, 405, 406, 415).forEach(status -> root.errorHandler(status, this::sendError));
@@ -63,7 +69,7 @@ final class MountedFeature {
     /** The feature's own failure handlers see only the requests that reached it. */
     private void dispatchFailure(RoutingContext context) {
         Router created = created();
-        if (created != null && BodyReader.isFinished(context)) {
+        if (created != null && context.get(ADMITTED, false)) {
             created.handleFailure(context);
         } else {
             context.next();

@@ -1,66 +1,79 @@
 package io.rowlock.node.http;
 
+import io.rowlock.broker.security.Principal;
 import io.rowlock.node.config.HttpSettings;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 
-/** Bounds the concurrent requests and the memory of their bodies. A request holds its slots until its response ends. Thread-safe. */
+/**
+ * Bounds the concurrent requests and the memory of their bodies. A request holds its slots from the arrival of its
+ * whole body until its response ends. Thread-safe.
+ */
 final class RequestSlots {
 
     /** A request takes one more slot for each such part of its body. */
     static final int SLOT_BYTES = 256 << 10;
 
-    private final HttpSettings settings;
-    private final Semaphore free;
-    private final Map<HttpServerResponse, Integer> taken = new ConcurrentHashMap<>();
+    /** The last quarter of the slots is for users who hold fewer than this. */
+    static final int FEW = 8;
+
+    private record Held(Principal user, int slots) {}
+
+    private final int slotsMax;
+    private final Map<HttpServerResponse, Held> taken = new ConcurrentHashMap<>();
+
+    /** Guarded by this object's lock, like {@link #used}. */
+    private final Map<Principal, Integer> usedBy = new HashMap<>();
+
+    private int used;
 
     RequestSlots(HttpSettings settings) {
-        this.settings = settings;
-        this.free = new Semaphore(settings.maxRequests());
+        this.slotsMax = settings.maxRequests();
     }
 
     /** @throws HttpProblem if too few slots are free */
-    void take(RoutingContext context) {
-        int needed = Math.min(settings.maxRequests(), 1 + bodyBytes(context.request()) / SLOT_BYTES);
-        if (!free.tryAcquire(needed)) {
+    void take(RoutingContext context, Principal user) {
+        Held held =
+                new Held(user, Math.min(slotsMax, 1 + Math.max(0, context.body().length()) / SLOT_BYTES));
+        if (!acquire(held)) {
             // A feature that sets its own handlers on the response replaces the one that releases.
             taken.keySet().stream().filter(one -> one.ended() || one.closed()).forEach(this::release);
-            if (!free.tryAcquire(needed)) {
+            if (!acquire(held)) {
                 throw new HttpProblem(
                         503,
-                        "This node is at its limit of " + settings.maxRequests()
-                                + " concurrent requests. Try again, or raise " + HttpSettings.MAX_REQUESTS + ".");
+                        "This node is at its limit of " + slotsMax
+                                + " concurrent requests, or at the user's share of it. Try again, or raise "
+                                + HttpSettings.MAX_REQUESTS + ".");
             }
         }
         HttpServerResponse response = context.response();
-        taken.put(response, needed);
+        taken.put(response, held);
         context.addEndHandler(ended -> release(response));
     }
 
-    /** A body of unknown length counts as the largest one. A larger one is rejected before it is read. */
-    private int bodyBytes(HttpServerRequest request) {
-        String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-        if (length != null && length.matches("\\d{1,9}")) {
-            int bytes = Integer.parseInt(length);
-            return bytes > settings.maxBodyBytes() ? 0 : bytes;
+    /** With security off, all clients are the anonymous user, so there is nobody to reserve slots for. */
+    private synchronized boolean acquire(Held held) {
+        boolean mayUseAll = held.user().equals(Principal.ANONYMOUS) || usedBy.getOrDefault(held.user(), 0) < FEW;
+        if (used + held.slots() > (mayUseAll ? slotsMax : slotsMax - slotsMax / 4)) {
+            return false;
         }
-        boolean hasBody = request.headers().contains(HttpHeaders.TRANSFER_ENCODING)
-                || List.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.PATCH).contains(request.method());
-        return hasBody ? settings.maxBodyBytes() : 0;
+        count(held.user(), held.slots());
+        return true;
     }
 
     private void release(HttpServerResponse response) {
-        Integer slots = taken.remove(response);
-        if (slots != null) {
-            free.release(slots);
+        Held held = taken.remove(response);
+        if (held != null) {
+            count(held.user(), -held.slots());
         }
+    }
+
+    private synchronized void count(Principal user, int slots) {
+        used += slots;
+        usedBy.merge(user, slots, (before, change) -> before + change == 0 ? null : before + change);
     }
 
     /** Breaks off the responses that have begun but not ended, such as server-sent events. */

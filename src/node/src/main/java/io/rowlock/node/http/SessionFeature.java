@@ -1,12 +1,12 @@
 package io.rowlock.node.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.security.Principal;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -58,9 +58,10 @@ record SessionFeature(HttpLogins logins, Supplier<BrokerGateway> gateway, Durati
         if (!node.isSecured()) {
             throw new HttpProblem(409, "Security is off, so there is no login.");
         }
-        if (!(body(context) instanceof JsonObject body
-                && body.getValue("username") instanceof String username
-                && body.getValue("password") instanceof String password)) {
+        JsonNode body = body(context);
+        String username = body.path("username").textValue();
+        String password = body.path("password").textValue();
+        if (username == null || password == null) {
             throw new HttpProblem(400, "The body must be a JSON object with the strings username and password.");
         }
         RequestSource source = RequestSource.of(context.request());
@@ -72,14 +73,15 @@ record SessionFeature(HttpLogins logins, Supplier<BrokerGateway> gateway, Durati
                 });
     }
 
-    /** Returns null unless the body is JSON. The parser's message would quote the password. */
-    private static @Nullable Object body(RoutingContext context) {
+    /** Returns a missing node unless the body is JSON. The parser's message would quote the password. */
+    private static JsonNode body(RoutingContext context) {
         try {
-            return context.body().isEmpty()
-                    ? null
-                    : Json.decodeValue(context.body().buffer());
-        } catch (DecodeException malformed) {
-            return null;
+            return JsonBody.parse(
+                    context.body().isEmpty()
+                            ? new byte[0]
+                            : context.body().buffer().getBytes());
+        } catch (HttpProblem malformed) {
+            return MissingNode.getInstance();
         }
     }
 

@@ -1,6 +1,5 @@
 package io.rowlock.node.api.request;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.RequestGateway;
 import io.rowlock.broker.security.acl.AclOperation;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /** One HTTP request, as a worker thread sees it. Its operations block. */
 public final class Call {
 
-    private final ObjectMapper parser;
     private final RequestGateway gateway;
     private final Caller caller;
     private final Parameters parameters;
@@ -34,8 +32,7 @@ public final class Call {
     private final Session bestEffort;
     private volatile boolean ended;
 
-    Call(RoutingContext context, List<String> queryParameters, ObjectMapper parser) {
-        this.parser = parser;
+    Call(RoutingContext context, List<String> queryParameters) {
         gateway = Gateways.of(context);
         caller = Callers.of(context);
         parameters = new Parameters(context, queryParameters);
@@ -65,7 +62,7 @@ public final class Call {
 
     /** @param fields all fields that the body may have */
     public Fields body(String... fields) {
-        return Fields.parse(parser, body == null ? new byte[0] : body.getBytes(), fields);
+        return Fields.parse(body == null ? new byte[0] : body.getBytes(), fields);
     }
 
     public @Nullable String lastEventId() {

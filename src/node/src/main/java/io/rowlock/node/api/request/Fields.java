@@ -2,13 +2,8 @@ package io.rowlock.node.api.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
-import java.io.IOException;
+import io.rowlock.node.http.JsonBody;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -31,24 +26,8 @@ public final class Fields extends Values {
         requireKnown(object::fieldNames, List.of(known));
     }
 
-    /** Creates the parser. It retains the digits of numbers, because they may become part of a record. */
-    static ObjectMapper newParser() {
-        return new ObjectMapper()
-                .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
-                .enable(
-                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
-                        DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-                .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false);
-    }
-
-    static Fields parse(ObjectMapper parser, byte[] body, String... known) {
-        JsonNode root;
-        try {
-            root = parser.readTree(body);
-        } catch (IOException e) {
-            String reason = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
-            throw Problems.invalid("The body is not valid JSON: " + reason);
-        }
+    static Fields parse(byte[] body, String... known) {
+        JsonNode root = JsonBody.parse(body);
         if (!root.isObject()) {
             throw Problems.invalid("The body must be a JSON object.");
         }
@@ -66,7 +45,7 @@ public final class Fields extends Values {
     }
 
     private @Nullable String scalar(String name, JsonNode value) {
-        if (value.isContainerNode()) {
+        if (value.isContainerNode() || value.isPojo()) {
             throw invalid(name, "must not be an object or an array");
         }
         return value.isNull() || value.isMissingNode() ? null : value.asText();
@@ -161,7 +140,8 @@ public final class Fields extends Values {
         }
         Fields form = new Fields(value, path + name + ".", "text", "json", "base64");
         if (value.has("json")) {
-            return value.path("json").toString().getBytes(UTF_8);
+            JsonNode json = value.path("json");
+            return (json.isPojo() ? json.asText() : json.toString()).getBytes(UTF_8);
         }
         String encoding = value.has("text") ? "text" : "base64";
         String text = form.required(encoding, form.text(encoding, Integer.MAX_VALUE));

@@ -1,8 +1,9 @@
 package io.rowlock.node.api.request;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.rowlock.node.http.Callers;
 import io.rowlock.node.http.HttpProblem;
 import io.rowlock.node.http.ResponseBodies;
+import io.rowlock.node.http.TransferBudget;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -10,7 +11,6 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -27,6 +27,10 @@ public final class Routes {
     public static final List<String> FILTERED = plus(PAGED, "filter");
 
     private static final int THREADS = 8;
+
+    /** A parsed body takes many times its size, so few large ones are parsed at once. They delay no small request. */
+    private static final int LARGE_BODY_THREADS = 2;
+
     private static final int QUEUED_MAX = 200;
 
     /** The memory for responses that their clients have not read yet. Small ones do not count. */
@@ -40,9 +44,9 @@ public final class Routes {
     private record Encoded(int status, @Nullable Buffer body) {}
 
     private final Router router;
-    private final ObjectMapper parser = Fields.newParser();
     private final Workers workers = new Workers("rowlock-api", THREADS, QUEUED_MAX);
-    private final Semaphore unsentBytes = new Semaphore(UNSENT_BYTES_MAX);
+    private final Workers largeBodyWorkers = new Workers("rowlock-api-large", LARGE_BODY_THREADS, QUEUED_MAX);
+    private final TransferBudget unsent = new TransferBudget(UNSENT_BYTES_MAX, TransferBudget.OwnTransfers.KEEP);
     private final List<Operation> operations = new ArrayList<>();
 
     public Routes(Router router) {
@@ -88,11 +92,12 @@ public final class Routes {
     private void add(Operation operation, BiConsumer<RoutingContext, Call> handler) {
         operations.add(operation);
         router.route(operation.method(), operation.path().replace('{', ':').replace("}", ""))
-                .handler(context -> handler.accept(context, new Call(context, operation.queryParameters(), parser)));
+                .handler(context -> handler.accept(context, new Call(context, operation.queryParameters())));
     }
 
     private BiConsumer<RoutingContext, Call> respond(Function<Call, Reply> handler) {
-        return (context, call) -> workers.runFor(context, () -> {
+        return (context, call) -> (context.body().length() > SMALL_BYTES ? largeBodyWorkers : workers)
+                .runFor(context, () -> {
                     call.requireUnthrottled();
                     return encode(handler.apply(call));
                 })
@@ -114,12 +119,13 @@ public final class Routes {
         }
         boolean counts =
                 body.length() > SMALL_BYTES && context.request().method().equals(HttpMethod.GET);
-        int charge = counts ? Math.min(body.length(), UNSENT_BYTES_MAX) : 0;
-        if (!unsentBytes.tryAcquire(charge)) {
+        TransferBudget.Transfer memory =
+                unsent.open(Callers.of(context).principal(), () -> ResponseBodies.disconnect(context));
+        if (counts && !memory.grow(Math.min(body.length(), UNSENT_BYTES_MAX))) {
             context.fail(new HttpProblem(503, "This node is still sending other large responses. Try again."));
             return;
         }
         context.response().setStatusCode(reply.status()).putHeader("Content-Type", "application/json");
-        ResponseBodies.send(context, body).onComplete(sent -> unsentBytes.release(charge));
+        ResponseBodies.send(context, body).onComplete(sent -> memory.release());
     }
 }
