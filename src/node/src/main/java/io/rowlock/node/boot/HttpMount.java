@@ -27,7 +27,10 @@ class HttpMount {
         if (settings != null) {
             HttpRoutes all =
                     new HttpRoutes(vertx, settings.http(), features.stream().toList(), engine::gateway);
-            router.route().order(RouteConstants.ROUTE_ORDER_UPLOAD_LIMIT - 1).handler(all);
+            router.route()
+                    .order(RouteConstants.ROUTE_ORDER_UPLOAD_LIMIT - 1)
+                    .handler(all)
+                    .failureHandler(all::handleFailure);
             routes = all;
         }
     }

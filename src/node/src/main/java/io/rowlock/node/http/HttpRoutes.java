@@ -66,6 +66,16 @@ public final class HttpRoutes implements Handler<RoutingContext> {
         }
     }
 
+    /** The router fails a request without a host or a path before any handler sees it. Quarkus would log each as an error. */
+    public void handleFailure(RoutingContext context) {
+        PipeliningLimit.ensureOn(context.request());
+        if (context.statusCode() == 400) {
+            reject(context, new HttpProblem(400, "The request is malformed, or has no valid Host header."));
+        } else {
+            context.next();
+        }
+    }
+
     private @Nullable HttpFeature featureAt(String path) {
         for (HttpFeature feature : longestPathFirst) {
             if (isBelow(path, feature.path())) {

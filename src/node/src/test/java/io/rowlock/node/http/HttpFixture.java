@@ -96,7 +96,7 @@ public final class HttpFixture implements AutoCloseable {
     public Server serve(Supplier<@Nullable BrokerGateway> gateway, HttpSettings settings, HttpFeature... features) {
         HttpRoutes routes = new HttpRoutes(vertx, settings, List.of(features), gateway);
         Router router = Router.router(vertx);
-        router.route().handler(routes);
+        router.route().handler(routes).failureHandler(routes::handleFailure);
         router.get("/q/health").handler(context -> context.end("UP"));
         int port = Wait.result(vertx.createHttpServer()
                         .requestHandler(router)

@@ -193,6 +193,15 @@ class HttpGuardsTest {
     }
 
     @Test
+    void aRequestThatUpgradesToHttp2MayHaveALargeBody() {
+        Server upgrading = new Server(server.port(), server.routes(), HttpClient.newHttpClient());
+        HttpResponse<String> response =
+                upgrading.send(upgrading.request("/api/v1/length/a").POST(ofByteArray(new byte[BODY_LIMIT])));
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(response.body()).isEqualTo("a" + BODY_LIMIT);
+    }
+
+    @Test
     void aBodyOverTheLimitIsRejected() throws IOException {
         var post = server.request("/api/v1/length/a");
         byte[] tooLarge = new byte[BODY_LIMIT + 1];

@@ -156,6 +156,7 @@ class SlowClientsTest {
     @Test
     void responsesCannotPileUpForAClientThatDoesNotRead() throws IOException {
         assertDisconnectedWhileSending(send(""), head("GET /q/health", ""));
+        assertDisconnectedWhileSending(send(""), "GET /without-a-host HTTP/1.1\r\n\r\n");
     }
 
     private static void assertDisconnectedWhileSending(Socket socket, String request) {
