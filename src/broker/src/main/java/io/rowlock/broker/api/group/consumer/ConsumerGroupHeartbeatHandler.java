@@ -1,18 +1,20 @@
 package io.rowlock.broker.api.group.consumer;
 
 import io.rowlock.broker.api.ApiHandler;
-import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.group.GroupRequestStrings;
 import io.rowlock.broker.group.consumer.ConsumerGroup;
 import io.rowlock.broker.group.consumer.HeartbeatCommand;
 import io.rowlock.broker.group.consumer.HeartbeatResult;
 import io.rowlock.broker.group.epoch.EpochMember;
+import io.rowlock.broker.group.model.GroupEvent;
 import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.store.AssignedPartition;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.rowlock.regex.RejectedPatternException;
+import io.rowlock.regex.UserPattern;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,8 +53,17 @@ record ConsumerGroupHeartbeatHandler(ConsumerGroupApis apis, TopicPatterns patte
                                 request.memberEpoch(),
                                 apis.settings().groups()),
                         context,
-                        (group, now) -> group.heartbeat(command, now, callback),
+                        GroupEvent.growingIf(
+                                hasMetadata(request), (group, now) -> group.heartbeat(command, now, callback)),
                         onError);
+    }
+
+    /** A member sends these fields when it joins or when they change. */
+    private static boolean hasMetadata(ConsumerGroupHeartbeatRequest request) {
+        return request.memberEpoch() >= EpochMember.JOIN_EPOCH
+                && (request.subscribedTopicNames() != null
+                        || request.subscribedTopicRegex() != null
+                        || request.rackId() != null);
     }
 
     private @Nullable GroupException check(ConsumerGroupHeartbeatRequest request, short version) {
@@ -73,13 +84,19 @@ record ConsumerGroupHeartbeatHandler(ConsumerGroupApis apis, TopicPatterns patte
                             + " is not supported. Supported assignors: " + String.join(", ", assignors) + ".");
         }
         String regex = request.subscribedTopicRegex();
-        if (regex != null && ClientPatterns.compile(regex) == null) {
+        return regex == null ? null : checkPattern(regex);
+    }
+
+    private static @Nullable GroupException checkPattern(String regex) {
+        try {
+            UserPattern.compile(regex);
+            return null;
+        } catch (RejectedPatternException e) {
             return new GroupException(
                     ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "SubscribedTopicRegex `" + abbreviated(regex)
-                            + "` is not a valid regular expression in the syntax of RE2, or is too large.");
+                    "SubscribedTopicRegex `" + abbreviated(regex) + "` is not a valid regular expression. "
+                            + e.getMessage());
         }
-        return null;
     }
 
     private static @Nullable String abbreviated(String given) {
