@@ -9,9 +9,10 @@ RUN bash /arrange /packaged /arranged
 
 # The libraries have their own layer, which changes only with their versions.
 FROM ${JAVA} AS node
+# OpenShift runs the image as an arbitrary user of group 0, so that group may write to the data directory.
 RUN echo 'rowlock:x:10001:' >> /etc/group \
     && echo 'rowlock:x:10001:10001::/var/lib/rowlock:/usr/sbin/nologin' >> /etc/passwd \
-    && install -d -o 10001 -g 10001 -m 0750 /var/lib/rowlock
+    && install -d -o 10001 -g 0 -m 0770 /var/lib/rowlock
 COPY --from=packaged /arranged/libraries /
 COPY --from=packaged /arranged/application /
 WORKDIR /opt/rowlock

@@ -41,6 +41,10 @@ priorityClassName: ""
 podLabels: {}
 podAnnotations: {}
 
+# Whether the pods name their user and group ids: true, false or "auto". OpenShift's restricted policy rejects that and assigns
+# its own, so "auto" omits them in a new installation on OpenShift.
+fixedIds: auto
+
 # The time for a controlled shutdown, after which Kubernetes kills the node. From 3 nodes on, a node waits up to 40 s less
 # than this while its shutdown would leave a partition below min.insync.replicas.
 terminationGracePeriodSeconds: 120
@@ -56,9 +60,10 @@ postgresql:
   # The query string of the JDBC URL, such as sslmode=require.
   parameters: ""
   bundled:
-    # Creates the secret with a random password. Turn this off if your tool renders the chart without access to the cluster,
-    # as Argo CD does, because each rendering would then change the password.
+    # Creates the secret, which is immutable. Turn this off to provide your own.
     createSecret: true
+    # Empty means a random password. Set one if your tool renders the chart without access to the cluster, as Argo CD does.
+    password: ""
     image: postgres:17
     storage:
       size: 5Gi
@@ -72,12 +77,15 @@ postgresql:
   # The spec of CloudNativePG's Cluster. Any of its fields can be added, such as those for backups.
   cloudNativePg:
     instances: 3
+    # In seconds. A smart shutdown rejects new connections while it waits for the nodes' sessions, so it only prolongs the outage.
+    smartShutdownTimeout: 1
+    # "recovery" or "pg_basebackup" replaces "initdb", and takes over its database and owner.
     bootstrap:
       initdb:
         database: rowlock
         owner: rowlock
     postgresql:
-      # Without a synchronous standby, a failover can lose metadata and committed offsets.
+      # Without a synchronous standby, a failover can lose metadata and committed offsets. With 1 instance, the chart omits this.
       synchronous:
         method: any
         number: 1

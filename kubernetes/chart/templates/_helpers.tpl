@@ -38,6 +38,32 @@ valueFrom:
         storage: {{ .size }}
 {{- end }}
 
+{{/*
+The security context of a pod. Takes a list of the chart's root, the StatefulSet's name and the id of the image's user.
+OpenShift assigns the ids. A StatefulSet that already has fixed ids keeps them, because they own the files on its volumes.
+*/}}
+{{- define "rowlock.podSecurity" -}}
+{{- $root := first . }}
+{{- $fixed := $root.Values.fixedIds }}
+{{- if not (kindIs "bool" $fixed) }}
+{{- $fixed = true }}
+{{- if $root.Capabilities.APIVersions.Has "security.openshift.io/v1" }}
+{{- $existing := lookup "apps/v1" "StatefulSet" $root.Release.Namespace (index . 1) }}
+{{- $fixed = dig "spec" "template" "spec" "securityContext" "runAsUser" false $existing }}
+{{- end }}
+{{- end -}}
+runAsNonRoot: true
+{{- if $fixed }}
+runAsUser: {{ last . }}
+runAsGroup: {{ last . }}
+fsGroup: {{ last . }}
+{{- end }}
+# "Always" would change the permissions of every file at each start.
+fsGroupChangePolicy: OnRootMismatch
+seccompProfile:
+  type: RuntimeDefault
+{{- end }}
+
 {{- define "rowlock.containerSecurity" -}}
 allowPrivilegeEscalation: false
 readOnlyRootFilesystem: true

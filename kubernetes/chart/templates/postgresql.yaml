@@ -41,13 +41,7 @@ spec:
       enableServiceLinks: false
       automountServiceAccountToken: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 999
-        runAsGroup: 999
-        fsGroup: 999
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "rowlock.podSecurity" (list . "rowlock-db" 999) | nindent 8 }}
       containers:
         - name: postgresql
           image: {{ .Values.postgresql.bundled.image }}

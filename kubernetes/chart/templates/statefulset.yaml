@@ -70,14 +70,7 @@ spec:
               {{- include "rowlock.nodeLabels" . | nindent 14 }}
       {{- end }}
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 10001
-        runAsGroup: 10001
-        fsGroup: 10001
-        # "Always" would change the permissions of every file at each start.
-        fsGroupChangePolicy: OnRootMismatch
-        seccompProfile:
-          type: RuntimeDefault
+        {{- include "rowlock.podSecurity" (list . "rowlock" 10001) | nindent 8 }}
       containers:
         - name: rowlock
           image: {{ .Values.image.repository }}:{{ include "rowlock.text" .Values.image.tag }}

@@ -17,5 +17,6 @@ spec:
     synchronous:
       method: any
       number: 1
+  smartShutdownTimeout: 1
   storage:
     size: 20Gi

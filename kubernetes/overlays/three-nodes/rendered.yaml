@@ -209,6 +209,7 @@ spec:
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
+        # "Always" would change the permissions of every file at each start.
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault

@@ -3,13 +3,16 @@ package io.rowlock.deployment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1StatefulSet;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Renders the Helm chart, and checks that the overlays were rendered from its current version. */
 class ChartTest {
@@ -30,14 +34,17 @@ class ChartTest {
         Machine.needsInstalledBy("helm", "micromamba create -p DIRECTORY -c conda-forge kubernetes-helm");
     }
 
-    private static CommandResult helm(String values) {
+    private static CommandResult helm(String values, String... options) {
         String chart = KUBERNETES.resolve("chart").toString();
-        return CommandResult.of(
-                List.of("helm", "template", "rowlock", chart, "--kube-version=1.30.0", "--values=-"), values);
+        List<String> command =
+                new ArrayList<>(List.of("helm", "template", "rowlock", chart, "--kube-version=1.30.0", "--values=-"));
+        command.addAll(List.of(options));
+        return CommandResult.of(command, values);
     }
 
-    private static Manifests render(String values) throws IOException {
-        Manifests manifests = Manifests.parse(helm(values).expectSuccess().out());
+    private static Manifests render(String values, String... options) throws IOException {
+        Manifests manifests =
+                Manifests.parse(helm(values, options).expectSuccess().out());
         for (JsonObject document : manifests.documents()) {
             Manifests.check(document);
         }
@@ -131,6 +138,69 @@ class ChartTest {
                 .extracting(Manifests::kind)
                 .contains("postgresql.cnpg.io/v1/Cluster", "monitoring.coreos.com/v1/PrometheusRule")
                 .doesNotContain("v1/Secret");
+    }
+
+    private static JsonObject only(Manifests manifests, String kind) {
+        List<JsonObject> found = manifests.documents().stream()
+                .filter(document -> Manifests.kind(document).equals(kind))
+                .toList();
+        assertThat(found).hasSize(1);
+        return found.get(0);
+    }
+
+    private static JsonObject cloudNativePg(String spec) throws IOException {
+        return only(
+                        render("postgresql: {mode: cloudnative-pg, cloudNativePg: " + spec + "}"),
+                        "postgresql.cnpg.io/v1/Cluster")
+                .getAsJsonObject("spec");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"recovery", "pg_basebackup"})
+    void anotherBootstrapMethodReplacesInitdb(String method) throws IOException {
+        assertThat(cloudNativePg("{bootstrap: {" + method + ": {source: old, owner: logs}}}")
+                        .get("bootstrap"))
+                .isEqualTo(JsonParser.parseString("{" + method + ": {source: old, database: rowlock, owner: logs}}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"instances: 1, false", "instances: 2, true", "maxSyncReplicas: 1, false"})
+    void cloudNativePgHasASynchronousStandbyWhereItAcceptsOne(String field, boolean synchronous) throws IOException {
+        JsonObject spec = cloudNativePg("{" + field + "}");
+        assertThat(spec.getAsJsonObject("postgresql").has("synchronous")).isEqualTo(synchronous);
+        assertThat(spec.get("smartShutdownTimeout").getAsInt()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "auto, apps/v1, true",
+        "auto, security.openshift.io/v1, false",
+        "false, apps/v1, false",
+        "true, security.openshift.io/v1, true"
+    })
+    void openShiftAssignsTheIds(String fixedIds, String api, boolean fixed) throws IOException {
+        assertThat(render("fixedIds: " + fixedIds, "--api-versions=" + api)
+                        .all("apps/v1/StatefulSet", V1StatefulSet.class))
+                .hasSize(2)
+                .map(set -> set.getSpec().getTemplate().getSpec().getSecurityContext())
+                .allSatisfy(context -> {
+                    assertThat(context.getRunAsNonRoot()).isTrue();
+                    assertThat(Stream.of(context.getRunAsUser(), context.getRunAsGroup(), context.getFsGroup()))
+                            .allMatch(id -> (id != null) == fixed);
+                });
+    }
+
+    @Test
+    void aLaterRenderingCannotChangeThePassword() throws IOException {
+        String values = "postgresql: {bundled: {password: chosen}}";
+        JsonObject secret = only(render(values), "v1/Secret");
+        assertThat(secret).isEqualTo(only(render(values), "v1/Secret"));
+        assertThat(secret.getAsJsonObject("data").get("password").getAsString())
+                .asBase64Decoded()
+                .asString()
+                .isEqualTo("chosen");
+        assertThat(only(render("nodes: 3"), "v1/Secret").get("immutable").getAsBoolean())
+                .isTrue();
     }
 
     @Test

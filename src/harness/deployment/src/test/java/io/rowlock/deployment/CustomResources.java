@@ -79,9 +79,19 @@ final class CustomResources {
                     Set.of(
                             "spec.bootstrap.initdb.database",
                             "spec.bootstrap.initdb.owner",
+                            "spec.bootstrap.recovery.source",
+                            "spec.bootstrap.recovery.database",
+                            "spec.bootstrap.recovery.owner",
+                            "spec.bootstrap.pg_basebackup.source",
+                            "spec.bootstrap.pg_basebackup.database",
+                            "spec.bootstrap.pg_basebackup.owner",
                             "spec.postgresql.synchronous.method",
                             "spec.storage.size"),
-                    Set.of("spec.instances", "spec.postgresql.synchronous.number"),
+                    Set.of(
+                            "spec.instances",
+                            "spec.maxSyncReplicas",
+                            "spec.smartShutdownTimeout",
+                            "spec.postgresql.synchronous.number"),
                     Set.of("spec.instances", "spec.storage.size")));
 
     private CustomResources() {}

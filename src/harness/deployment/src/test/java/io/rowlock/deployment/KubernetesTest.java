@@ -8,6 +8,7 @@ import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1Container;
 import io.kubernetes.client.openapi.models.V1ContainerPort;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
+import io.kubernetes.client.openapi.models.V1PodSecurityContext;
 import io.kubernetes.client.openapi.models.V1Probe;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServicePort;
@@ -95,6 +96,19 @@ class KubernetesTest {
                 assertLeadsTo(nodes, service);
             }
         }
+    }
+
+    @Test
+    void theOpenShiftComponentRemovesTheIds() throws IOException {
+        V1PodSecurityContext context = Manifests.of(productionWith("openshift"))
+                .nodes()
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getSecurityContext();
+        assertThat(context.getRunAsNonRoot()).isTrue();
+        assertThat(Stream.of(context.getRunAsUser(), context.getRunAsGroup(), context.getFsGroup()))
+                .containsOnlyNulls();
     }
 
     private static void assertLeadsTo(V1StatefulSet nodes, V1Service service) {
