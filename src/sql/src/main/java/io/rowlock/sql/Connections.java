@@ -1,8 +1,11 @@
 package io.rowlock.sql;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -10,9 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class Connections {
     private static final System.Logger LOG = System.getLogger(Connections.class.getName());
 
-    /** Overrides defaults of the application's database. The statement timeout is below the socket timeout. */
-    private static final String SESSION =
-            "SET default_transaction_isolation = 'read committed'; SET statement_timeout = '25s'";
+    /**
+     * Overrides defaults of the application's database for one transaction. A pooler passes the session on to the application, so
+     * nothing may outlast the transaction. The statement timeout is below the socket timeout.
+     */
+    private static final List<String> BEGIN = List.of(
+            "BEGIN ISOLATION LEVEL READ COMMITTED",
+            "SET LOCAL statement_timeout = '25s'",
+            "SET LOCAL search_path = pg_catalog, pg_temp",
+            "SET LOCAL bytea_output = hex");
 
     private interface Opener {
         Connection open() throws SQLException;
@@ -39,7 +48,6 @@ final class Connections {
 
     <T> T use(SqlFunction<Connection, T> work) throws SQLException {
         Connection connection = current;
-        boolean isNew = connection == null;
         if (connection == null) {
             requireOpen();
             connection = opener.open();
@@ -48,11 +56,6 @@ final class Connections {
         boolean reusable = false;
         try {
             requireOpen();
-            if (isNew && retain) {
-                try (Statement statement = connection.createStatement()) {
-                    statement.execute(SESSION);
-                }
-            }
             T result = work.apply(connection);
             reusable = retain;
             return result;
@@ -62,6 +65,46 @@ final class Connections {
                 connection.close();
             }
         }
+    }
+
+    /** Runs a query as one transaction and in one round trip, so that a paused node holds no lock. */
+    <T> List<T> query(Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)
+            throws SQLException {
+        List<String> before = retain ? BEGIN : List.of();
+        String text = before.isEmpty() ? sql : String.join("; ", before) + "; " + sql + "; COMMIT";
+        try (PreparedStatement statement = connection.prepareStatement(text)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            statement.execute();
+            for (int i = 0; i < before.size(); i++) {
+                statement.getMoreResults();
+            }
+            List<T> results = new ArrayList<>();
+            try (ResultSet rows = statement.getResultSet()) {
+                while (rows.next()) {
+                    results.add(mapper.apply(rows));
+                }
+            }
+            return results;
+        }
+    }
+
+    /** Closes a dedicated connection between two calls. The next call opens another one. */
+    void disconnect() {
+        Connection connection = current;
+        current = null;
+        if (connection != null) {
+            try {
+                connection.close();
+            } catch (SQLException e) {
+                logCloseFailure(e);
+            }
+        }
+    }
+
+    private static void logCloseFailure(SQLException failure) {
+        LOG.log(System.Logger.Level.WARNING, "Cannot close the connection of an outbox: {0}", failure.getMessage());
     }
 
     private void requireOpen() throws SQLException {
@@ -78,7 +121,7 @@ final class Connections {
             try {
                 connection.abort(Runnable::run);
             } catch (SQLException e) {
-                LOG.log(System.Logger.Level.WARNING, "Cannot close the connection of an outbox: {0}", e.getMessage());
+                logCloseFailure(e);
             }
         }
     }

@@ -7,30 +7,26 @@ import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.security.Principal;
-import java.sql.Array;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outbox in PostgreSQL. Each call blocks, and uses the functions of {@code outbox-1.sql} in auto-commit mode.
+ * An outbox in PostgreSQL. Each call blocks, and uses the functions of {@code outbox-1.sql}.
  *
- * <p>The statements use qualified names or exact argument types. Otherwise a role that may create objects in the schema {@code public}
- * could add an overload, which would run with the relay's rights.
+ * <p>No statement has the schema {@code public} in its search path. Otherwise a role that may create objects there could add an overload,
+ * which would run with the relay's rights.
  */
 public final class JdbcOutboxSource implements OutboxSource {
     /** Counting delays the relay, so the metrics stop here. The views are exact. */
@@ -38,14 +34,19 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     private static final Set<String> NOT_INSTALLED = Set.of("3F000", "42883", "42P01");
 
-    private static final String ROW_COLUMNS =
-            "o.id, o.lane, floor(extract(epoch FROM o.created_at) * 1000.0)::bigint, o.role_name, o.topic,"
-                    + " o.partition, o.key, o.value, o.header_keys, o.header_values, o.size";
+    /** More than a relay leaves unconfirmed. */
+    private static final long UNFINISHED_MEMORY_MAX = 2 * PENDING_MEMORY_MAX;
 
-    private static final String BATCH_ROWS = "SELECT " + ROW_COLUMNS + """
-             FROM rowlock.outbox_batch AS b, pg_catalog.unnest(b.row_ids) WITH ORDINALITY AS r (id, n),
+    /** More than the rows of a lane and of the main queue that one read returns. */
+    private static final long BATCH_MEMORY_MAX = 2 * READ_MEMORY_MAX;
+
+    private static final String READ =
+            OutboxRows.selectLeading("SELECT *, ordinality AS n FROM rowlock.outbox_read(?, ?, ?) WITH ORDINALITY");
+
+    private static final String BATCH_ROWS = OutboxRows.selectAll("""
+            SELECT o.*, r.n FROM rowlock.outbox_batch AS b, pg_catalog.unnest(b.row_ids) WITH ORDINALITY AS r (id, n),
                 LATERAL (SELECT * FROM rowlock.outbox WHERE lane IN ('', b.lane) AND id = r.id LIMIT 1) AS o
-            WHERE b.lane = ?::text ORDER BY r.n""";
+            WHERE b.lane = ?::text""");
 
     private static final String BACKLOG = """
             SELECT (SELECT count(*) FROM (SELECT FROM rowlock.outbox LIMIT ?) AS o),
@@ -86,32 +87,38 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public CompletionStage<Unfinished> unfinished() {
         return call(connection -> new Unfinished(
-                query(
-                        connection,
-                        "SELECT lane, producer_id, producer_epoch, leader_epoch, high_watermark FROM rowlock.outbox_batch ORDER BY lane",
-                        row -> new StoredBatch(
-                                partitionOf(row.getString(1)),
-                                row.getLong(2),
-                                row.getShort(3),
-                                new LogPosition(row.getInt(4), row.getLong(5)),
-                                query(connection, BATCH_ROWS, this::toRow, row.getString(1)))),
+                storedBatches(connection),
                 query(
                         connection,
                         "SELECT lane FROM rowlock.outbox_lanes() WHERE lane <> ''",
-                        row -> partitionOf(row.getString(1)))));
+                        row -> OutboxRows.partitionOf(row.getString(1)))));
+    }
+
+    private List<StoredBatch> storedBatches(Connection connection) throws SQLException {
+        AtomicLong room = new AtomicLong(UNFINISHED_MEMORY_MAX);
+        return query(
+                connection,
+                "SELECT lane, producer_id, producer_epoch, leader_epoch, high_watermark FROM rowlock.outbox_batch ORDER BY lane",
+                row -> {
+                    String lane = row.getString(1);
+                    List<OutboxRow> rows =
+                            query(connection, BATCH_ROWS, this::toRow, Math.min(room.get(), BATCH_MEMORY_MAX), lane);
+                    room.addAndGet(-OutboxRow.memoryBytes(rows));
+                    return new StoredBatch(
+                            OutboxRows.partitionOf(lane),
+                            row.getLong(2),
+                            row.getShort(3),
+                            new LogPosition(row.getInt(4), row.getLong(5)),
+                            rows);
+                });
     }
 
     @Override
     public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
-        String[] names = Stream.concat(lanes.stream().map(JdbcOutboxSource::laneOf), Stream.of(""))
+        String[] names = Stream.concat(lanes.stream().map(OutboxRows::laneOf), Stream.of(""))
                 .toArray(String[]::new);
-        return call(connection -> query(
-                connection,
-                "SELECT " + ROW_COLUMNS + " FROM rowlock.outbox_read(?, ?, ?) AS o",
-                this::toRow,
-                names,
-                rowsMax,
-                bytesMax));
+        return call(connection ->
+                query(connection, READ, this::toRow, READ_MEMORY_MAX, names, rowsMax, bytesMax, READ_MEMORY_MAX));
     }
 
     @Override
@@ -126,17 +133,17 @@ public final class JdbcOutboxSource implements OutboxSource {
                         changes.parked().stream()
                                 .mapToLong(OutboxChanges.Parked::rowId)
                                 .toArray(),
-                        texts(changes.parked(), parked -> laneOf(parked.lane())),
+                        texts(changes.parked(), parked -> OutboxRows.laneOf(parked.lane())),
                         texts(changes.parked(), parked -> parked.reason().name()),
                         texts(changes.parked(), OutboxChanges.Parked::message),
-                        texts(changes.finished(), JdbcOutboxSource::laneOf),
-                        texts(changes.cancelled(), JdbcOutboxSource::laneOf),
-                        texts(changes.released(), JdbcOutboxSource::laneOf),
+                        texts(changes.finished(), OutboxRows::laneOf),
+                        texts(changes.cancelled(), OutboxRows::laneOf),
+                        texts(changes.released(), OutboxRows::laneOf),
                         changes.held().stream()
                                 .mapToLong(OutboxChanges.Held::rowId)
                                 .toArray(),
-                        texts(changes.held(), held -> laneOf(held.lane())),
-                        texts(batches, batch -> laneOf(batch.partition())),
+                        texts(changes.held(), held -> OutboxRows.laneOf(held.lane())),
+                        texts(batches, batch -> OutboxRows.laneOf(batch.partition())),
                         batches.stream().mapToLong(StoredBatch::producerId).toArray(),
                         batches.stream().mapToInt(StoredBatch::producerEpoch).toArray(),
                         batches.stream()
@@ -165,6 +172,11 @@ public final class JdbcOutboxSource implements OutboxSource {
     }
 
     @Override
+    public void disconnect() {
+        connections.disconnect();
+    }
+
+    @Override
     public void close() {
         connections.close();
     }
@@ -183,59 +195,16 @@ public final class JdbcOutboxSource implements OutboxSource {
         }
     }
 
-    private static <T> List<T> query(
-            Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)
+    private <T> List<T> query(Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setObject(i + 1, parameters[i]);
-            }
-            List<T> results = new ArrayList<>();
-            try (ResultSet rows = statement.executeQuery()) {
-                while (rows.next()) {
-                    results.add(mapper.apply(rows));
-                }
-            }
-            return results;
-        }
+        return connections.query(connection, sql, mapper, parameters);
     }
 
     private OutboxRow toRow(ResultSet row) throws SQLException {
-        String lane = row.getString(2);
-        return new OutboxRow(
-                row.getLong(1),
-                lane.isEmpty() ? null : partitionOf(lane),
-                row.getLong(3),
-                principal == null ? Principal.user(row.getString(4)) : principal,
-                row.getString(5),
-                row.getObject(6, Integer.class),
-                row.getBytes(7),
-                row.getBytes(8),
-                headers(row.getArray(9), row.getArray(10)),
-                row.getInt(11));
-    }
-
-    private static List<OutboxRow.Header> headers(@Nullable Array keys, @Nullable Array values) throws SQLException {
-        if (keys == null || values == null) {
-            return List.of();
-        }
-        String[] names = (String[]) keys.getArray();
-        byte[][] contents = (byte[][]) values.getArray();
-        return IntStream.range(0, names.length)
-                .mapToObj(i -> new OutboxRow.Header(names[i], contents[i]))
-                .toList();
+        return OutboxRows.decode(row, principal);
     }
 
     private static <T> String[] texts(List<T> items, Function<T, String> text) {
         return items.stream().map(text).toArray(String[]::new);
-    }
-
-    private static String laneOf(@Nullable PartitionId partition) {
-        return partition == null ? "" : partition.topicId() + ":" + partition.index();
-    }
-
-    private static PartitionId partitionOf(String lane) {
-        int colon = lane.indexOf(':');
-        return new PartitionId(UUID.fromString(lane.substring(0, colon)), Integer.parseInt(lane.substring(colon + 1)));
     }
 }

@@ -41,11 +41,16 @@ public record SourceSettings(
         }
     }
 
-    /** Opens a connection to the primary, with timeouts. Parameters in the URL override them. */
+    /**
+     * Opens a connection to the primary, with timeouts. The driver sends no {@code SET} and prepares no named statement, because a
+     * pooler may share the session. Parameters in the URL override these properties.
+     */
     public Connection connect() throws SQLException {
         Properties properties = new Properties();
         properties.putAll(Map.of(
                 "ApplicationName", "rowlock-outbox",
+                "assumeMinServerVersion", "14",
+                "prepareThreshold", "0",
                 "targetServerType", "primary",
                 "connectTimeout", "2",
                 "loginTimeout", "5",

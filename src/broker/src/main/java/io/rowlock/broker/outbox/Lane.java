@@ -3,6 +3,7 @@ package io.rowlock.broker.outbox;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
+import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.ports.Backoff;
@@ -43,6 +44,7 @@ final class Lane {
 
     private @Nullable LogPosition position;
     private long positionNanos;
+    private long rowBytes;
     private boolean hasHeldRows;
     private boolean requestOpen;
     private long requestDeadlineNanos;
@@ -68,6 +70,11 @@ final class Lane {
     /** The encoded batch; empty without one. */
     byte[] bytes() {
         return bytes;
+    }
+
+    /** The heap that the unconfirmed batch needs. Its rows can be far larger than its compressed bytes. */
+    long memoryBytes() {
+        return batch == null ? 0 : bytes.length + rowBytes;
     }
 
     boolean hasHeldRows() {
@@ -122,6 +129,7 @@ final class Lane {
     void begin(StoredBatch stored, byte[] encoded, long now) {
         batch = stored;
         bytes = encoded;
+        rowBytes = OutboxRow.memoryBytes(stored.rows());
         state = State.NEW;
         batchHeld = false;
         overdue = false;

@@ -72,9 +72,9 @@ final class Lanes {
         return readable;
     }
 
-    /** The size of all unconfirmed batches. */
+    /** The heap that all unconfirmed batches need. */
     long pendingBytes() {
-        return byId.values().stream().mapToLong(lane -> lane.bytes().length).sum();
+        return byId.values().stream().mapToLong(Lane::memoryBytes).sum();
     }
 
     boolean isAnyUnreachableFor(Duration time) {

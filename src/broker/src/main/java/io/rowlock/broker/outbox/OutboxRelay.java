@@ -36,6 +36,9 @@ public final class OutboxRelay {
 
     private static final Duration BACKLOG_INTERVAL = Duration.ofSeconds(10);
 
+    /** A smart shutdown of PostgreSQL waits for every session, and a session cannot notice that. */
+    private static final Duration CONNECTION_LIFETIME = Duration.ofSeconds(10);
+
     private final String name;
     private final OutboxSource source;
     private final RelayEnvironment environment;
@@ -53,6 +56,7 @@ public final class OutboxRelay {
     private Scheduler.@Nullable Timer timer;
     private long activeNanos;
     private long backlogDueNanos;
+    private long disconnectedNanos;
 
     /** @param thread runs one task at a time, and serves only this relay, because the source may block it */
     public OutboxRelay(String name, OutboxSource source, RelayEnvironment environment, Executor thread) {
@@ -61,6 +65,7 @@ public final class OutboxRelay {
         this.environment = environment;
         this.thread = thread;
         this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
+        this.disconnectedNanos = environment.clock().monotonicNanos();
         this.activeNanos = environment.clock().monotonicNanos() - POLL_INTERVAL_MAX.toNanos() * IDLE_DIVISOR;
     }
 
@@ -106,6 +111,11 @@ public final class OutboxRelay {
 
     /** Takes the next step, and returns the pause after it. */
     private CompletionStage<Duration> act(boolean last) {
+        long now = environment.clock().monotonicNanos();
+        if (now - disconnectedNanos >= CONNECTION_LIFETIME.toNanos()) {
+            disconnectedNanos = now;
+            source.disconnect();
+        }
         RelaySession current = session;
         boolean mayRelay = !last
                 && FeatureLevels.finalizedIn(environment.image().get()).isEnabled(Feature.OUTBOX)

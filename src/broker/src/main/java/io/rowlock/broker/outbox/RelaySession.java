@@ -41,9 +41,6 @@ final class RelaySession {
 
     private static final int READ_LANES_MAX = 16;
 
-    /** Bounds the memory of batches that blocked partitions have not confirmed. */
-    private static final long PENDING_BYTES_MAX = 64L << 20;
-
     /** Another node may have a working connection to a leader that this one cannot reach. */
     private static final Duration UNREACHABLE_MAX = Duration.ofSeconds(20);
 
@@ -125,6 +122,13 @@ final class RelaySession {
             lane.giveUp("its topic was deleted");
             return;
         }
+        for (OutboxRow row : batch.rows()) {
+            OutboxRow.Defect defect = row.defect();
+            if (defect != null) {
+                lane.giveUp("its batch cannot be loaded: " + defect.message());
+                return;
+            }
+        }
         TopicRights rights = new TopicRights(environment.authorizer());
         if (TopicNames.isInternal(topic.name())
                 || !batch.rows().stream().allMatch(row -> rights.mayWrite(row.principal(), topic.name()))) {
@@ -158,7 +162,7 @@ final class RelaySession {
         return write(settled).thenCompose(written -> {
             relayedRows.add(confirmed);
             leaders.sendInBackground(lanes.toRetry());
-            if (lanes.pendingBytes() > PENDING_BYTES_MAX) {
+            if (lanes.pendingBytes() > OutboxSource.PENDING_MEMORY_MAX) {
                 return CompletableFuture.completedFuture(Activity.SOME);
             }
             List<PartitionId> readLanes = lanes.takeReadable(READ_LANES_MAX);
@@ -172,7 +176,11 @@ final class RelaySession {
             RoundPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, boolean settledAny) {
         Map<Optional<PartitionId>, List<OutboxRow>> parts =
                 rows.stream().collect(Collectors.groupingBy(row -> Optional.ofNullable(row.lane())));
+        boolean truncated = OutboxRow.memoryBytes(rows) >= OutboxSource.READ_MEMORY_MAX;
+        // A truncated read says nothing about the rest of its last lane, or about later lanes.
+        PartitionId lastLane = truncated ? rows.get(rows.size() - 1).lane() : null;
         List<PartitionId> readToEnd = readLanes.stream()
+                .takeWhile(id -> !id.equals(lastLane))
                 .filter(id -> !isFull(parts.getOrDefault(Optional.of(id), List.of())))
                 .toList();
         List<OutboxRow> main = parts.getOrDefault(Optional.empty(), List.of());
@@ -180,7 +188,9 @@ final class RelaySession {
         // through it.
         int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;
         Set<Lane> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
-        boolean more = parts.values().stream().anyMatch(RelaySession::isFull) || readLanes.size() == READ_LANES_MAX;
+        boolean more = truncated
+                || parts.values().stream().anyMatch(RelaySession::isFull)
+                || readLanes.size() == READ_LANES_MAX;
         long now = environment.clock().monotonicNanos();
         CompletionStage<Void> sent = targets.isEmpty()
                 ? write(plan.changes)

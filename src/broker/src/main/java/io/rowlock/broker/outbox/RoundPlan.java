@@ -95,7 +95,10 @@ final class RoundPlan {
     private @Nullable PartitionId target(OutboxRow row, String name, @Nullable TopicInfo topic) {
         Principal principal = row.principal();
         Integer explicit = row.partition();
-        if (checked.rowIds().contains(row.id())
+        OutboxRow.Defect defect = row.defect();
+        if (defect != null) {
+            reject(row, defect.reason(), defect.message());
+        } else if (checked.rowIds().contains(row.id())
                 ? !rights.authorizeWrite(principal, name)
                 : !rights.mayWrite(principal, name)) {
             reject(row, ParkReason.DENIED, principal + " has no WRITE permission on topic " + name);

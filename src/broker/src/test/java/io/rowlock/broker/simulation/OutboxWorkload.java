@@ -112,7 +112,8 @@ final class OutboxWorkload implements Invariant {
                     random.chance(200) ? null : new byte[] {(byte) random.nextInt(20)},
                     Long.toString(id).getBytes(StandardCharsets.UTF_8),
                     List.of(),
-                    random.chance(50) ? LARGE : 10);
+                    random.chance(50) ? LARGE : 10,
+                    null);
             inserted.add(new Call(outbox, row, id));
         }
         inserted.forEach(call -> calls.put(call.tick, call));

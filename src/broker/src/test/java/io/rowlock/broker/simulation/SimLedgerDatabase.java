@@ -111,7 +111,8 @@ final class SimLedgerDatabase {
                 new byte[] {LedgerSimulation.payer(transfer)},
                 Long.toString(transfer).getBytes(StandardCharsets.UTF_8),
                 List.of(),
-                10);
+                10,
+                null);
     }
 
     /** Commits the position, the posting and the rows together. Returns false if the transaction was aborted. */

@@ -198,7 +198,8 @@ final class SimOutbox {
                 row.key(),
                 row.value(),
                 row.headers(),
-                row.size());
+                row.size(),
+                row.defect());
     }
 
     @Override

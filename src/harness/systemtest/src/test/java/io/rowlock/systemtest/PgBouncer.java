@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A PgBouncer with default settings. Its databases {@code session} and {@code transaction} lead to one database, in those modes. */
+/**
+ * A PgBouncer with default settings. Its databases {@code session} and {@code transaction} lead to one database, in those modes. The
+ * database {@code shared} leads to the database {@code shop} in transaction mode, and all its clients share one session.
+ */
 final class PgBouncer implements AutoCloseable {
     static final Path PROGRAM = Path.of("/usr/sbin/pgbouncer");
 
@@ -31,6 +34,7 @@ final class PgBouncer implements AutoCloseable {
                 [databases]
                 session = host=127.0.0.1 port=%1$d dbname=postgres
                 transaction = host=127.0.0.1 port=%1$d dbname=postgres pool_mode=transaction
+                shared = host=127.0.0.1 port=%1$d dbname=shop pool_mode=transaction pool_size=1
                 [pgbouncer]
                 listen_addr = 127.0.0.1
                 listen_port = %2$d

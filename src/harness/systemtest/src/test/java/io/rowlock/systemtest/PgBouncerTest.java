@@ -3,6 +3,10 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.sql.InstallScript;
+import io.rowlock.sql.SourceSettings;
+import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
@@ -74,6 +78,44 @@ class PgBouncerTest {
                 assertThat(Clients.committed(second, "readers")).isEqualTo(Map.of(partition, 2L));
             }
             assertThat(node.output()).contains("synchronous_commit=off").doesNotContain("could not serialize");
+        }
+    }
+
+    @Test
+    void theInstallerAndTheRelayLeaveNothingInTheApplicationsSession() throws SQLException {
+        OutboxDatabase.run(
+                postgres.access(),
+                "CREATE DATABASE shop",
+                "ALTER DATABASE shop SET default_transaction_isolation = serializable");
+        PostgresAccess role = bouncer.access("shared");
+        OutboxDatabase shop = new OutboxDatabase(role, role);
+        String session = """
+                SELECT name || '=' || setting FROM pg_settings WHERE name NOT LIKE 'plpgsql.%'
+                UNION ALL SELECT 'process ' || pg_backend_pid()
+                UNION ALL SELECT statement FROM pg_prepared_statements
+                UNION ALL SELECT pg_listening_channels()
+                UNION ALL SELECT 'lock ' || objid FROM pg_locks WHERE locktype = 'advisory'""";
+        List<String> before = shop.query(session);
+        assertThat(before).contains("transaction_isolation=serializable");
+
+        try (Connection connection =
+                new SourceSettings("install", role.url(), role.user(), role.password(), null).connect()) {
+            InstallScript.install(connection);
+        }
+        try (EmbeddedBroker broker = EmbeddedBroker.builder()
+                .topic("pooled", 1)
+                .outboxSource("shop", role.url(), role.user(), role.password())
+                .start()) {
+            // By default, the driver prepares a statement on the server at its fifth use.
+            for (int i = 0; i < 6; i++) {
+                shop.run("SELECT rowlock.produce('pooled', 'k', 'v')");
+                shop.awaitEmpty();
+            }
+            assertThat(Clients.readAll(broker::bootstrapServers, Clients.partitions("pooled", 1), Map.of()))
+                    .hasSize(6);
+            assertThat(shop.query(session))
+                    .filteredOn(line -> !before.contains(line))
+                    .isEmpty();
         }
     }
 

@@ -15,6 +15,12 @@ public interface OutboxSource {
     /** The name of the source in the cluster's own database. */
     String CLUSTER = "cluster";
 
+    /** The limit of {@link OutboxRow#memoryBytes} for all parts of a read. */
+    long READ_MEMORY_MAX = 16L << 20;
+
+    /** The relay reads no more rows while its unconfirmed batches need more heap than this. */
+    long PENDING_MEMORY_MAX = 64L << 20;
+
     /**
      * The work that earlier relays left.
      *
@@ -39,7 +45,7 @@ public interface OutboxSource {
 
     /**
      * Returns the first rows of each lane and then of the main queue, each in id order. Each of these parts ends with the row that
-     * reaches one of the limits.
+     * reaches one of the limits. The whole result ends with the row that reaches {@link #READ_MEMORY_MAX}.
      */
     CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax);
 
@@ -51,6 +57,9 @@ public interface OutboxSource {
     CompletionStage<Boolean> write(long token, Duration lease, OutboxChanges changes);
 
     CompletionStage<Backlog> backlog();
+
+    /** Closes the connection that the source keeps between calls, if it has one. The next call opens another one. */
+    default void disconnect() {}
 
     /** Fails the current call and all later ones. Any thread. */
     void close();
