@@ -191,6 +191,33 @@ class ShareConsumersTest {
                         "null 2 Offset rejected by client.", "null 1 Offset delivery count exceeded the threshold.");
     }
 
+    @Test
+    void anAutoCreatedDeadLetterTopicHasRoomForTheLargestRecord() throws Exception {
+        create(1, Map.of("errors.deadletterqueue.topic.name", "dlq.largest", "errors.deadletterqueue.copy.record.enable", "true"));
+        String largest = "x".repeat(1_048_480);
+        produce(1, List.of(largest));
+        try (var consumer = consumer("explicit")) {
+            Wait.until("the record is rejected", () -> {
+                var records = consumer.poll(POLL);
+                records.forEach(record -> consumer.acknowledge(record, AcknowledgeType.REJECT));
+                return !records.isEmpty();
+            });
+            assertThat(consumer.commitSync().values()).allMatch(Optional::isEmpty);
+        }
+        awaitStartOffsets(1);
+
+        List<Integer> sizes = new ArrayList<>();
+        try (var reader = new KafkaConsumer<>(
+                settings(Map.of("auto.offset.reset", "earliest")), new StringDeserializer(), new StringDeserializer())) {
+            reader.assign(List.of(new TopicPartition("dlq.largest", 0)));
+            Wait.until("the dead letter arrives", () -> {
+                reader.poll(POLL).forEach(record -> sizes.add(record.serializedValueSize()));
+                return !sizes.isEmpty();
+            });
+        }
+        assertThat(sizes).containsExactly(largest.length());
+    }
+
     private static String header(ConsumerRecord<?, ?> record, String suffix) {
         return new String(record.headers().lastHeader("__dlq.errors." + suffix).value(), StandardCharsets.UTF_8);
     }

@@ -7,6 +7,7 @@ import io.rowlock.protocol.record.BatchValidation;
 import io.rowlock.protocol.record.BatchValidation.Invalid;
 import io.rowlock.protocol.record.BatchValidation.Rewritten;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordContentValidator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +23,32 @@ public record InternalBatch(byte[] bytes, @Nullable Invalid invalid) {
         return Math.min(settings.validator().maxBatchBytes(), settings.log().segmentBytes());
     }
 
-    /** @param nowMillis the time for the validation of timestamps */
+    /**
+     * A batch that fits the topic only without its {@code compression.type} stays uncompressed. A codec enlarges random bytes, and no
+     * producer is there to receive the rejection.
+     *
+     * @param batch an uncompressed batch
+     * @param nowMillis the time for the validation of timestamps
+     */
     public static InternalBatch validate(ByteBuf batch, PartitionSettings settings, long nowMillis) {
+        RecordContentValidator rules = settings.records();
+        InternalBatch result = validate(batch, settings, rules, nowMillis);
+        Invalid invalid = result.invalid();
+        if (invalid == null || invalid.error() != ErrorCode.MESSAGE_TOO_LARGE || rules.compression() == null) {
+            return result;
+        }
+        return validate(
+                batch,
+                settings,
+                new RecordContentValidator(rules.maxBatchBytes(), rules.timestamps(), rules.keyRequired(), null),
+                nowMillis);
+    }
+
+    private static InternalBatch validate(
+            ByteBuf batch, PartitionSettings settings, RecordContentValidator rules, long nowMillis) {
         BatchValidation result = settings.validator().validate(batch);
-        if (!(result instanceof Invalid)
-                && !settings.records().acceptInPlace(new RecordBatch(batch), nowMillis, false)) {
-            result = settings.records().validate(batch, nowMillis, batch.readableBytes());
+        if (!(result instanceof Invalid) && !rules.acceptInPlace(new RecordBatch(batch), nowMillis, false)) {
+            result = rules.validate(batch, nowMillis, batch.readableBytes());
         }
         if (result instanceof Invalid invalid) {
             return new InternalBatch(new byte[0], invalid);

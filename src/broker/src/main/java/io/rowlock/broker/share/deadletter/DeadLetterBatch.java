@@ -23,6 +23,7 @@ final class DeadLetterBatch {
     private final long nowMillis;
     private long room;
     private int count;
+    private boolean omitsContent;
 
     DeadLetterBatch(String groupId, PartitionKey source, int maxBytes, long nowMillis) {
         this.groupId = groupId;
@@ -55,6 +56,7 @@ final class DeadLetterBatch {
         }
         builder.add(nowMillis, fits ? key : null, fits ? value : null, headers);
         room -= fits ? size + content : size;
+        omitsContent |= !fits && content > 0;
         count++;
         return true;
     }
@@ -69,6 +71,11 @@ final class DeadLetterBatch {
 
     private static long size(@Nullable ByteBuf bytes) {
         return bytes == null ? 0 : bytes.readableBytes();
+    }
+
+    /** Whether the first record was added without its key and value. */
+    boolean omitsContent() {
+        return omitsContent;
     }
 
     int count() {

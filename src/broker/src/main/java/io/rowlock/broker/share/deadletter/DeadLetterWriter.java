@@ -42,8 +42,15 @@ public final class DeadLetterWriter {
 
     private static final Duration REQUEST_TIMEOUT = DeadLetterAppendService.REPLICATION_TIMEOUT.plusSeconds(5);
     private static final int BATCH_BYTES_MAX = 16 << 20;
-    private static final Map<String, String> TOPIC_CONFIGS =
-            Map.of(TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(), "true", "message.timestamp.type", "CreateTime");
+
+    /** A dead letter adds headers to its record, so the limit of the source topic would not suffice. */
+    private static final Map<String, String> TOPIC_CONFIGS = Map.of(
+            TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(),
+            "true",
+            "message.timestamp.type",
+            "CreateTime",
+            "max.message.bytes",
+            Integer.toString(BATCH_BYTES_MAX));
 
     /**
      * The broker's services. All are thread-safe.
@@ -160,6 +167,15 @@ public final class DeadLetterWriter {
                         return failed("node " + leader + " returned " + ErrorCode.forCode(response.errorCode()));
                     }
                     written.add(batch.count());
+                    if (batch.omitsContent()) {
+                        log.log(
+                                System.Logger.Level.WARNING,
+                                () -> "The dead letter of offset "
+                                        + job.letters().get(0).offset() + " of "
+                                        + job.source().key()
+                                        + " has no key and value, because they do not fit into topic " + topic.name()
+                                        + ". Raise its max.message.bytes, which applies up to " + BATCH_BYTES_MAX);
+                    }
                     return CompletableFuture.completedFuture(batch.count());
                 });
     }

@@ -26,6 +26,7 @@ class DeadLetterBatchTest {
             added++;
         }
 
+        assertThat(batch.omitsContent()).isFalse();
         ByteBuf bytes = batch.build();
         assertThat(new RecordBatch(bytes).count()).isEqualTo(added).isGreaterThan(1);
         assertThat(bytes.readableBytes()).isLessThanOrEqualTo(MAX_BYTES);
@@ -36,6 +37,7 @@ class DeadLetterBatchTest {
         ByteBuf large = Unpooled.wrappedBuffer(new byte[MAX_BYTES]);
         assertThat(batch.add(LETTER, null, large)).isTrue();
         assertThat(batch.add(LETTER, null, large)).isFalse();
+        assertThat(batch.omitsContent()).isTrue();
 
         try (RecordReader reader = RecordReader.open(new RecordBatch(batch.build()), MAX_BYTES)) {
             assertThat(reader.next()).isTrue();
