@@ -2,29 +2,48 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.sql.InstallScript;
+import io.rowlock.sql.JdbcOutboxSource;
+import io.rowlock.sql.SourceSettings;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.record.internal.DefaultRecordBatch;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -166,6 +185,162 @@ class OutboxTest {
                 .containsExactly("f");
     }
 
+    /** The cases cross the sizes at which a length needs another byte. An empty limit is the default of both settings. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+                   ; none; 0;    NULL
+                   ; gzip; 8192; '[{"key": "é", "value": null}, {"key": "", "value": ""}]'
+            8400   ; zstd; 64;   (SELECT jsonb_object_agg(repeat('h', i), repeat('v', i)) FROM generate_series(1, 70) AS i)
+            1100000; none; 63;   NULL
+            """, quoteCharacter = '`')
+    void theLargestRecordThatProduceAcceptsReachesItsTopic(
+            @Nullable Integer limit, String codec, int keyBytes, String headers) throws SQLException {
+        String topic = Clients.uniqueName("largest");
+        int batchBytes = limit == null ? 1_048_588 : limit;
+        broker.createTopic(
+                topic,
+                1,
+                Map.of(
+                        "compression.type",
+                        codec.replace("none", "producer"),
+                        "max.message.bytes",
+                        Integer.toString(batchBytes)));
+        byte[] random = new byte[batchBytes];
+        new Random(1).nextBytes(random);
+        int accepted;
+        try (Connection connection = shop.application().connect();
+                Statement statement = connection.createStatement();
+                PreparedStatement call = connection.prepareStatement(
+                        "SELECT rowlock.produce('%s', ?::bytea, ?::bytea, %s)".formatted(topic, headers))) {
+            if (limit != null) {
+                statement.execute("SET rowlock.max_record_bytes = " + limit);
+            }
+            call.setBytes(1, Arrays.copyOfRange(random, 0, keyBytes));
+            call.setBytes(2, random);
+            Matcher rejection = Pattern.compile("needs a batch of (\\d+) bytes")
+                    .matcher(catchThrowable(call::execute).getMessage());
+            assertThat(rejection.find()).isTrue();
+            // Shorter lengths can make room for a few more bytes.
+            for (accepted = 2 * batchBytes - Integer.parseInt(rejection.group(1)) + 4; ; accepted--) {
+                call.setBytes(2, Arrays.copyOfRange(random, batchBytes - accepted, batchBytes));
+                Throwable failure = catchThrowable(call::execute);
+                if (failure == null) {
+                    break;
+                }
+                assertThat(failure).hasFieldOrPropertyWithValue("SQLState", "54000");
+            }
+        }
+        List<ConsumerRecord<byte[], byte[]>> records = records(topic, 1);
+        assertThat(records).map(ConsumerRecord::serializedValueSize).containsExactly(accepted);
+        ConsumerRecord<byte[], byte[]> record = records.get(0);
+        assertThat(DefaultRecordBatch.sizeInBytes(List.of(new SimpleRecord(
+                        0, record.key(), record.value(), record.headers().toArray()))))
+                .isEqualTo(batchBytes);
+    }
+
+    @Test
+    void parksRowsThatANodeMustNotLoad() throws SQLException {
+        broker.createTopic("odd", 1);
+        OutboxDatabase.run(shop.owner(), """
+                INSERT INTO rowlock.outbox (size, role_name, created_at, topic, value, header_keys, header_values) VALUES
+                    (8000000, 'shop', now(), 'odd', NULL, array_fill(''::text, '{4000000}'), array_fill(NULL::bytea, '{4000000}')),
+                    (0, 'shop', now(), 'odd', convert_to(repeat('x', 8388609), 'UTF8'), NULL, NULL),
+                    (0, 'shop', now(), 'odd', NULL, ARRAY[repeat('x', 8388609)], '{NULL}'),
+                    (0, 'shop', now(), 'odd', NULL, '{a, b}', '{a}'),
+                    (0, 'shop', now(), 'odd', NULL, '{NULL}', '{a}'),
+                    (0, 'shop', now(), 'odd', NULL, '{{a}}', '{{a}}'),
+                    (0, 'shop', 'infinity', 'odd', NULL, NULL, NULL),
+                    (0, 'shop', now(), repeat('t', 100000), NULL, NULL, NULL),
+                    (-1, 'shop', now(), 'odd', 'sound', '{}', '{}')""");
+        shop.run(
+                "SELECT rowlock.produce('odd', NULL, 'most headers', jsonb_agg('{\"key\": \"\", \"value\": null}'::jsonb))"
+                        + " FROM generate_series(1, 100000)");
+
+        assertThat(records("odd", 1))
+                .map(each -> text(each.value()) + " " + each.headers().toArray().length)
+                .containsExactly("sound 0", "most headers 100000");
+        List<String> reasons = shop.query("SELECT reason || ': ' || message FROM rowlock.v_outbox_parked");
+        shop.query("SELECT rowlock.discard_parked(id) FROM rowlock.v_outbox_parked");
+        assertThat(reasons)
+                .hasSize(8)
+                .startsWith(
+                        "TOO_LARGE: The record has 4000000 headers, but the limit is 100000",
+                        "TOO_LARGE: The record has 8388609 bytes, but the limit of an outbox is 8388608",
+                        "TOO_LARGE: The record has 8388611 bytes, but the limit of an outbox is 8388608");
+        assertThat(reasons.subList(3, 8)).allMatch(reason -> reason.startsWith("INVALID"));
+    }
+
+    /** The first read ends in the second lane. If the relay took the lanes from there on for empty, new rows would overtake theirs. */
+    @Test
+    void aReadEndsAtItsMemoryLimitAndKeepsTheOrder() throws SQLException {
+        OutboxDatabase heavy = OutboxDatabase.create(postgres.access(), "heavy");
+        broker.createTopic("heavy", 3);
+        Uuid id;
+        try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+            id = Clients.get(admin.describeTopics(List.of("heavy"))
+                            .topicNameValues()
+                            .get("heavy"))
+                    .topicId();
+        }
+        UUID topicId = new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits());
+        OutboxDatabase.run(heavy.owner(), """
+                INSERT INTO rowlock.outbox (size, role_name, topic, partition, lane, value, header_keys, header_values)
+                SELECT 80001, 'heavy', 'heavy', p, '%s:' || p, i::text::bytea, array_fill(''::text, '{40000}'), array_fill(NULL::bytea, '{40000}')
+                FROM generate_series(0, 2) AS p, generate_series(1, 3) AS i ORDER BY p, i;
+                SELECT rowlock.produce('heavy', NULL, '4', partition => p) FROM generate_series(0, 2) AS p""".formatted(topicId));
+        PostgresAccess owner = heavy.owner();
+        OutboxSource source =
+                JdbcOutboxSource.of(new SourceSettings("heavy", owner.url(), owner.user(), owner.password(), null));
+        try {
+            List<PartitionId> lanes = IntStream.range(0, 3)
+                    .mapToObj(index -> new PartitionId(topicId, index))
+                    .toList();
+            assertThat(Wait.result(source.read(lanes, 100, 1 << 20))).hasSize(4);
+        } finally {
+            source.close();
+        }
+
+        broker.attachOutbox("heavy", owner.url(), owner.user(), owner.password());
+        heavy.awaitEmpty();
+        assertThat(records("heavy", 3).stream()
+                        .collect(Collectors.toMap(
+                                ConsumerRecord::partition, each -> text(each.value()), String::concat)))
+                .isEqualTo(Map.of(0, "1234", 1, "1234", 2, "1234"));
+    }
+
+    @Test
+    void theReadmeBooksARepeatedRecordOnce() throws IOException, SQLException {
+        String block = Files.readString(ProjectLayout.root().resolve("README.md"))
+                .split("```sql\n", -1)[1]
+                .split("```", -1)[0];
+        OutboxDatabase.run(
+                shop.owner(),
+                "CREATE TABLE account AS SELECT 'ada'::text AS name, 0 AS balance",
+                "GRANT SELECT, UPDATE ON account TO shop_app");
+        List<String> errors = new ArrayList<>();
+        try (Connection connection = shop.application().connect();
+                Statement statement = connection.createStatement()) {
+            // Like psql, this continues after an error.
+            for (String line : block.repeat(2).lines().toList()) {
+                if (catchThrowable(() -> statement.execute(line)) instanceof SQLException e) {
+                    errors.add(e.getSQLState());
+                }
+            }
+        }
+        assertThat(errors).startsWith("RL004");
+        assertThat(shop.query("SELECT balance FROM account")).containsExactly("100");
+        assertThat(values("receipts")).containsExactly("100");
+    }
+
+    @Test
+    void theScriptRepairsTheSequenceOfALogicalCopy() throws SQLException {
+        OutboxDatabase copy = OutboxDatabase.create(postgres.access(), "logical");
+        copy.run("SELECT rowlock.produce('t', 'k', 'v') FROM generate_series(1, 3)");
+        OutboxDatabase.run(copy.owner(), "ALTER SEQUENCE rowlock.outbox_id RESTART", InstallScript.text());
+
+        assertThat(copy.query("SELECT rowlock.produce('t', 'k', 'v')")).containsExactly("4");
+    }
+
     @Test
     void appliesTheAclsOfTheCallingRole() throws SQLException {
         OutboxDatabase bank = OutboxDatabase.create(postgres.access(), "bank");
@@ -239,6 +414,8 @@ class OutboxTest {
             rowlock.produce('t', 'k', 'v', '[{"key": "a"}]');                  22023
             rowlock.produce('t', 'k', 'v', '[{"key": "a", "base64": "!"}]');   22023
             rowlock.produce('t', 'k', repeat('v', 1048576));                   54000
+            rowlock.produce('t', NULL, repeat('v', 1048517));                  54000
+            rowlock.produce('t', 'k', 'v', jsonb_object_agg(i, '')) FROM generate_series(0, 100000) AS i; 54000
             count(*) FROM rowlock.outbox;                                      42501
             count(*) FROM rowlock.v_outbox_parked;                             42501
             rowlock.retry_parked(1);                                           42501
@@ -255,6 +432,10 @@ class OutboxTest {
         assertThatThrownBy(() -> OutboxDatabase.run(
                         new PostgresAccess(shop.owner().url(), "guest", "guest"),
                         "SELECT rowlock.produce('t', 'k', 'v')"))
+                .hasMessageStartingWith("42501");
+        assertThatThrownBy(() -> OutboxDatabase.run(
+                        new PostgresAccess(shop.owner().url(), "guest", "guest"),
+                        "SELECT rowlock.consume_or_raise('g', 't', 0, 0)"))
                 .hasMessageStartingWith("42501");
     }
 }

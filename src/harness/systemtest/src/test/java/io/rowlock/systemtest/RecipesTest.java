@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -81,6 +82,39 @@ class RecipesTest {
         assertThat(page).contains("```console\n$ ");
         try (PageRun run = new PageRun(node, node.postgres())) {
             run.run(page);
+        }
+    }
+
+    /** In an application's database, the restarted program reads all records again. */
+    @Test
+    void activityTrackingCountsNothingTwice() throws IOException {
+        String page = read("recipes/activity-tracking.md").replace("page-views", "repeated-views");
+        try (PageRun run = new PageRun(node, own.application())) {
+            run.run(page);
+        }
+        // The killed program would hold its partitions for its session timeout, so another group reads for the same
+        // positions.
+        try (PageRun run = new PageRun(node, own.application())) {
+            run.shell(
+                    "printf 'ada:/again\\nbob:/again\\neve:/again\\n' | kcat -b \"$BROKERS\" -P -t repeated-views -K :");
+            run.run(page.substring(page.indexOf("```python"))
+                    .replace("\"group.id\": \"page-counts\"", "\"group.id\": \"restarted\"")
+                    .replace("ORDER BY views DESC", "ORDER BY page")
+                    .replace("/home|3", "/again|3\n/home|3"));
+        }
+    }
+
+    @Test
+    void eventSourcingAppendsNothingTwice() throws IOException {
+        String page = read("recipes/event-sourcing.md").replace("account-events", "repeated-events");
+        String calls = page.lines()
+                .filter(line -> line.startsWith("SELECT public.append_event"))
+                .collect(Collectors.joining("\n", "```sql\n", "\n```\n"));
+        assertThat(calls).contains("deposited");
+        try (PageRun run = new PageRun(node, own.application())) {
+            run.run(page + calls);
+            own.awaitEmpty();
+            run.run(page.substring(page.indexOf("```console")));
         }
     }
 

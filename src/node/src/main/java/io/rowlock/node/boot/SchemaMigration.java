@@ -5,7 +5,8 @@ import io.rowlock.node.database.DirectConnections;
 import io.rowlock.sql.InstallScript;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
@@ -79,11 +80,8 @@ final class SchemaMigration {
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .dataSource(dataSource)
-                .placeholders(Map.of(
-                        "outbox-1",
-                        InstallScript.part("outbox-1"),
-                        "position-rules-1",
-                        InstallScript.part("position-rules-1")))
+                .placeholders(Stream.of("outbox-1", "outbox-2", "position-rules-1", "position-rules-2")
+                        .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);
     }

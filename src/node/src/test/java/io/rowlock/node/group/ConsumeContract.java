@@ -75,6 +75,17 @@ abstract class ConsumeContract {
         assertThat(consume("6")).isTrue();
     }
 
+    @Test
+    void theRaisingFormFailsOnARepeatAndPassesItsOptionalArguments() {
+        query("SELECT rowlock.consume_or_raise('g', 't', 0, 5)");
+        assertThatThrownBy(() -> query("SELECT rowlock.consume_or_raise('g', 't', 0, 5)"))
+                .hasMessageStartingWith("RL004")
+                .hasMessageContaining("already processed offset 5 of t-0");
+        assertThatThrownBy(() -> query("SELECT rowlock.consume_or_raise('g', 't', 0, 9, expected => 9)"))
+                .hasMessageStartingWith("RL001");
+        assertThat(position()).isEqualTo("6");
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aSuccessorWaitsForTheZombie(boolean zombieCommits) throws SQLException {

@@ -176,6 +176,30 @@ class PostgresGroupViewsTest {
     }
 
     @Test
+    void anOffsetIsBeyondTheEndOnceNoLaterReportCanExplainIt() throws Exception {
+        commit(0, 10);
+        commit(1, 11);
+        commit(2, 11);
+        TestDatabase.run(dataSource, """
+                INSERT INTO rowlock.consumer_position (group_id, topic_id, partition_index, next_offset, updated_at)
+                VALUES ('billing', '%s', 3, 11, now())""".formatted(ORDERS));
+        Wait.result(metadata.reportProgress(IntStream.range(0, 4)
+                .mapToObj(partition -> new PartitionProgress(ORDERS, partition, 0, 0, 10, 0))
+                .toList()));
+        TestDatabase.run(dataSource, """
+                UPDATE rowlock.committed_offset SET committed_at = now() + CASE partition_index WHEN 2 THEN 1 ELSE -1 END * interval '1 h';
+                UPDATE rowlock.consumer_position SET updated_at = now() - interval '1 h';
+                UPDATE rowlock.partition_progress SET reported_at = now() - interval '2 h'""");
+
+        assertThat(ask("partition, lag, beyond_end", "v_lag")).isEqualTo("0 0 f\n1 0 t\n2 0 f\n3 0 t");
+        assertThat(ask("partition, beyond_end", "v_positions")).isEqualTo("3 t");
+
+        // The last report is from a former leader.
+        TestDatabase.run(dataSource, "UPDATE rowlock.topic_partition SET leader_epoch = leader_epoch + 1");
+        assertThat(ask("partition", "v_lag WHERE beyond_end")).isEmpty();
+    }
+
+    @Test
     void coordinatorsAreSeenWithTheirSlots() throws Exception {
         write(billing());
         assertThat(ask("slot, node_id, alive, groups", "v_coordinators WHERE groups > 0"))
