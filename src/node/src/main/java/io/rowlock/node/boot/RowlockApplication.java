@@ -15,6 +15,7 @@ import io.rowlock.node.cli.Version;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.database.Failover;
 import io.rowlock.node.database.Pools;
+import io.rowlock.node.database.ShutdownProbe;
 import io.rowlock.node.group.PostgresGroupStore;
 import io.rowlock.node.metadata.ChangeNotifications;
 import io.rowlock.node.metadata.PostgresMetadataStore;
@@ -144,6 +145,9 @@ public class RowlockApplication implements QuarkusApplication {
                 new ChangeNotifications(announcementSource, failover, scheduler, metadata)
                         .withRegistryListener(registry::onChange),
                 () -> membership.membership().registered().version()));
+        if (launch.embedded() == null) {
+            steps.add(new ShutdownProbeStep(new ShutdownProbe(pools), failover, scheduler));
+        }
         steps.add(new EngineStep(
                 engine,
                 () -> new Engine.Context(

@@ -32,8 +32,15 @@ public final class DirectConnections {
     /** @param overrides driver properties that replace those of the pool and of its URL */
     static AgroalDataSource derive(AgroalDataSource pool, Map<String, String> overrides, String initialSql)
             throws SQLException {
+        return derive(pool, factoryOf(pool).jdbcUrl(), overrides, initialSql);
+    }
+
+    /** @param jdbcUrl replaces the pool's URL */
+    static AgroalDataSource derive(
+            AgroalDataSource pool, String jdbcUrl, Map<String, String> overrides, String initialSql)
+            throws SQLException {
         AgroalConnectionFactoryConfiguration original = factoryOf(pool);
-        JdbcUrl url = new JdbcUrl(original.jdbcUrl());
+        JdbcUrl url = new JdbcUrl(jdbcUrl);
         overrides.keySet().forEach(url::remove);
         AgroalConnectionFactoryConfigurationSupplier factory =
                 withLoginOf(original).jdbcUrl(url.text()).initialSql(initialSql);

@@ -45,10 +45,19 @@ public final class Failover {
 
     /** Drops idle connections now, and the others when they return to their pools. Does not block. */
     public void serverIsReadOnly() {
+        dropConnections(
+                "The PostgreSQL server has become read-only, as after a failover. Reconnecting to find the primary.");
+    }
+
+    /** Drops all connections in the same way, because a smart shutdown waits for them. */
+    public void serverIsShuttingDown() {
+        dropConnections(
+                "The PostgreSQL server is shutting down or restarting. Closing all connections, so that it need not wait for them.");
+    }
+
+    private void dropConnections(String reason) {
         if (isTimeToLog()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "The PostgreSQL server has become read-only, as after a failover. Reconnecting to find the primary.");
+            LOG.log(System.Logger.Level.WARNING, reason);
         }
         pools.flush(FlushMode.GRACEFUL);
         listeners.forEach(Runnable::run);

@@ -52,6 +52,10 @@ public final class InstalledPostgres {
         }
     }
 
+    public Path programDirectory() {
+        return programs;
+    }
+
     public void initialize(Path data) {
         run("initdb", "-D", data.toString(), "-U", USER, "--auth=trust", "--locale=C", "--encoding=UTF8");
     }
