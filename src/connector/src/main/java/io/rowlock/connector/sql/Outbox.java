@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
 import java.util.Base64;
@@ -16,6 +17,11 @@ public final class Outbox {
 
     private static final String PRODUCE = "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::jsonb, ?::integer)";
 
+    private static final String READ_LIMIT = "SELECT coalesce(current_setting('rowlock.max_record_bytes', true), '')";
+    private static final String SET_LIMIT = "SELECT set_config('rowlock.max_record_bytes', ?, true)";
+
+    private static final char REPLACEMENT = 0xFFFD;
+
     private Outbox() {}
 
     /** Writes a record in the calling thread's JTA transaction. Blocks. */
@@ -23,7 +29,37 @@ public final class Outbox {
         database.inCurrentTransaction(connection -> write(connection, record));
     }
 
-    static boolean write(Connection connection, OutgoingRecord record) throws SQLException {
+    /**
+     * Writes the copy of a failed record, which would stop its channel if the outbox rejected it. The source topic has accepted the
+     * record, so the size limit is left to the target topic. PostgreSQL's text has no NUL, so U+FFFD replaces that in header names.
+     */
+    static void writeCopy(Connection connection, OutgoingRecord copy) throws SQLException {
+        List<RecordHeader> headers = copy.headers().stream()
+                .map(header -> new RecordHeader(header.name().replace('\0', REPLACEMENT), header.value()))
+                .toList();
+        String limit;
+        try (PreparedStatement read = connection.prepareStatement(READ_LIMIT);
+                ResultSet row = read.executeQuery()) {
+            row.next();
+            limit = row.getString(1);
+        }
+        setLimit(connection, Integer.toString(Integer.MAX_VALUE));
+        write(
+                connection,
+                new OutgoingRecord(
+                        copy.topic(), copy.partition(), copy.timestampMillis(), copy.key(), copy.value(), headers));
+        // The application's method may run later in this transaction.
+        setLimit(connection, limit);
+    }
+
+    private static void setLimit(Connection connection, String bytes) throws SQLException {
+        try (PreparedStatement set = connection.prepareStatement(SET_LIMIT)) {
+            set.setString(1, bytes);
+            set.execute();
+        }
+    }
+
+    private static boolean write(Connection connection, OutgoingRecord record) throws SQLException {
         if (record.timestampMillis() != null) {
             throw new SQLException(
                     "A record for topic " + record.topic() + " sets a timestamp, which the outbox cannot store."

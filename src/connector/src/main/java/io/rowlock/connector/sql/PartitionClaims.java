@@ -27,6 +27,7 @@ final class PartitionClaims {
 
     private final Deque<RecordClaim> open = new ArrayDeque<>();
     private volatile boolean isActive;
+    private long start;
     private long expected;
     private int failures;
     private @Nullable IncomingRecord lastCommitted;
@@ -47,6 +48,7 @@ final class PartitionClaims {
     }
 
     synchronized void activate(long position) {
+        start = position;
         expected = position;
         isActive = true;
     }
@@ -83,7 +85,13 @@ final class PartitionClaims {
     /** Removes the committed claims at the start, and returns the failed ones that follow them. */
     synchronized List<RecordClaim> leadingFailures() {
         while (!open.isEmpty() && open.element().state == State.COMMITTED) {
-            lastCommitted = open.remove().record;
+            RecordClaim claim = open.remove();
+            // If the position is beyond the partition's end, the consumer falls back to an earlier offset and skips
+            // every record.
+            // Mirroring those records would hide the position from the group's monitoring.
+            if (claim.wasNew || claim.record.offset() >= start) {
+                lastCommitted = claim.record;
+            }
             failures = 0;
         }
         return open.stream().takeWhile(claim -> claim.state == State.FAILED).toList();

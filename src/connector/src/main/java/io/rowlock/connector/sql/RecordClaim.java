@@ -33,6 +33,8 @@ public final class RecordClaim {
     final long expected;
 
     volatile State state = State.DELIVERED;
+    /** Whether the last transaction found the record unprocessed. */
+    volatile boolean wasNew;
     /** The copy for a dead-letter or retry topic. */
     volatile @Nullable OutgoingRecord copy;
     /** Why the position could not be advanced. */
@@ -58,9 +60,10 @@ public final class RecordClaim {
             throw partlyProcessed();
         }
         for (RecordClaim claim : claims) {
+            claim.wasNew = isNew;
             OutgoingRecord copy = claim.copy;
             if (isNew && copy != null) {
-                Outbox.write(connection, copy);
+                Outbox.writeCopy(connection, copy);
             }
         }
         return isNew;

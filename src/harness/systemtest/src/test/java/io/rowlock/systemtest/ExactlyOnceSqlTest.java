@@ -215,8 +215,45 @@ class ExactlyOnceSqlTest {
         assertThat(
                         query(
                                 own,
-                                "SELECT length(value) FROM rowlock.outbox WHERE topic = 'dead-letter-topic-batches' ORDER BY id"))
+                                "SELECT length(value) FROM rowlock.outbox WHERE topic = 'dead-letter-topic-batches' AND partition = 0 ORDER BY id"))
                 .containsExactly("1", "2", "3");
+    }
+
+    @Test
+    @LongTier
+    void theOutboxAcceptsTheDeadLetterOfTheLargestRecord() {
+        try (Producer<byte[], byte[]> large = Clients.producer(node, Map.of("max.request.size", 2 << 20))) {
+            ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("batches", 2, null, new byte[1_048_500]);
+            record.headers().add("a\0b", null);
+            Clients.done(large.send(record));
+        }
+
+        awaitCommitted("batches", 2, 1);
+        assertThat(
+                        query(
+                                own,
+                                "SELECT length(value) || header_keys[1] FROM rowlock.outbox WHERE topic = 'dead-letter-topic-batches' AND partition = 2"))
+                .containsExactly("1048500a\uFFFDb");
+    }
+
+    @Test
+    @LongTier
+    void aPositionBeyondTheEndStaysVisibleWhileRecordsAreSkipped() {
+        send("retried", 1, "skipped");
+        awaitCommitted("retried", 1, 1);
+        app.stop();
+        query(own, "SELECT rowlock.reset_position('retried', 'retried', 1, 4711)");
+        String version =
+                "SELECT xmax FROM rowlock.consumer_position WHERE group_id = 'retried' AND partition_index = 1";
+        List<String> unlocked = query(own, version);
+        app = startApp();
+        // The consumer falls back to the first record, and locks the position for it. A shutdown mirrors the positions.
+        await("the first record is skipped", () -> !query(own, version).equals(unlocked));
+        app.stop();
+        Map<TopicPartition, Long> committed = Clients.committed(admin, "retried");
+        app = startApp();
+
+        assertThat(committed).containsEntry(new TopicPartition("retried", 1), 4711L);
     }
 
     @Test
@@ -225,7 +262,7 @@ class ExactlyOnceSqlTest {
         send("retried", 0, "flaky", "poison", "b");
 
         awaitCommitted("retried", 0, 3);
-        assertThat(entries(own, "retried", "")).containsExactly("flaky", "b");
+        assertThat(entries(own, "retried", "^(flaky|poison|b)$")).containsExactly("flaky", "b");
     }
 
     @Test
