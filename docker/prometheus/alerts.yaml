@@ -124,6 +124,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The lag of group {{ $labels.group }} on {{ $labels.topic }} grows by {{ $value }} records per second"
+      - alert: RowlockGroupBeyondEnd
+        expr: max by (group, topic) (rowlock_group_offsets_beyond_end) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Group {{ $labels.group }} may skip records of {{ $labels.topic }}, because its offset is beyond the end of {{ $value }} partitions"
       - alert: RowlockDeadLetters
         expr: increase(rowlock_share_dead_letters_total[15m]) > 0
         labels: {severity: warning}

@@ -167,6 +167,14 @@ spec:
       for: 30m
       labels:
         severity: warning
+    - alert: RowlockGroupBeyondEnd
+      annotations:
+        summary: Group {{ $labels.group }} may skip records of {{ $labels.topic }},
+          because its offset is beyond the end of {{ $value }} partitions
+      expr: max by (group, topic) (rowlock_group_offsets_beyond_end) > 0
+      for: 1m
+      labels:
+        severity: critical
     - alert: RowlockDeadLetters
       annotations:
         summary: Share groups on {{ $labels.instance }} have written dead letters in

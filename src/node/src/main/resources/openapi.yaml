@@ -1292,7 +1292,7 @@ components:
         reason: { type: string }
     Group:
       type: object
-      required: [id, type, state, coordinator, members, topics, lag]
+      required: [id, type, state, coordinator, members, topics, lag, partitionsBeyondEnd]
       properties:
         id: { type: string }
         type: { $ref: '#/components/schemas/GroupType' }
@@ -1307,6 +1307,9 @@ components:
           items: { type: string }
         lag:
           description: The sum over the partitions with an offset. Null if an end offset is unknown.
+          type: [integer, 'null']
+        partitionsBeyondEnd:
+          description: The number of partitions in which the offset is known to be beyond the end offset.
           type: [integer, 'null']
     GroupPage:
       type: object
@@ -1341,7 +1344,7 @@ components:
         partitions: { type: array, items: { type: integer } }
     GroupOffset:
       type: object
-      required: [topic, partition, offset, endOffset, lag, members]
+      required: [topic, partition, offset, endOffset, lag, beyondEnd, members]
       properties:
         topic: { type: string }
         partition: { type: integer }
@@ -1350,6 +1353,9 @@ components:
           $ref: '#/components/schemas/NullableInt64'
         endOffset: { $ref: '#/components/schemas/NullableInt64' }
         lag: { type: [integer, 'null'] }
+        beyondEnd:
+          description: Whether the offset is beyond the end offset. The group may then skip records, although its lag is 0.
+          type: boolean
         members:
           description: The ids of the members that are assigned the partition.
           type: array

@@ -7,14 +7,22 @@ import { html, nothing } from '../core/render.js'
 import { partitionLinks, topicLink } from '../topics/links.js'
 import { confirmAction } from '../ui/dialog.js'
 import { pagedList, paging } from '../ui/list.js'
-import { button, pageHeader, rowButton, shortList, stats, tabs } from '../ui/page.js'
+import { button, notice, pageHeader, rowButton, shortList, stats, tabs } from '../ui/page.js'
 import { settingsTab } from '../ui/settings.js'
 import { loaded } from '../ui/states.js'
-import { groupState } from './list.js'
+import { beyondEndBadge, groupState } from './list.js'
 import { resetOffsets } from './reset.js'
 
 /** @typedef {import('../core/scope.js').Scope} Scope */
 /** @typedef {import('../core/resource.js').Resource<Api<'Group'>>} GroupResource */
+
+const BEYOND_END = 'An offset is beyond the end of its partition, so the group may skip new records. Stop its consumers, and reset the offset.'
+
+/** @param {Api<'GroupOffset'>} offset */
+function partitionLag({ lag, beyondEnd }) {
+  if (beyondEnd) return beyondEndBadge()
+  return lag ? html`<strong>${count(lag)}</strong>` : count(lag)
+}
 
 /**
  * @param {Scope} scope
@@ -40,6 +48,7 @@ export function groupPage(scope, id) {
       ] : nothing,
     })}
     ${loaded(group, value => html`
+      ${value.partitionsBeyondEnd ? notice('bad', BEYOND_END) : nothing}
       ${stats({
         State: groupState(value),
         Type: words(value.type),
@@ -71,7 +80,7 @@ function offsetsTab(scope, id, group) {
       ['Partition', each => each.partition, 'number'],
       ['Offset', each => (each.offset === null ? '–' : nextRecords(each)), 'number'],
       ['End offset', each => each.endOffset ?? '–', 'number'],
-      ['Lag', each => (each.lag ? html`<strong>${count(each.lag)}</strong>` : count(each.lag)), 'number'],
+      ['Lag', partitionLag, 'number'],
       ['Assigned to', each => html`<span class="muted">${each.members.length ? shortList(each.members, 1) : 'No member'}</span>`, 'name'],
       ['Actions', each => rowButton('Reset', `${each.topic}, partition ${each.partition}`, () => resetOffsets(id, group, each)), 'actions'],
     ],

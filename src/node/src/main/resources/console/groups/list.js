@@ -13,6 +13,11 @@ const TYPES = { '': 'All types', classic: 'Classic', consumer: 'Consumer', share
 /** @param {Api<'Group'>} group */
 export const groupState = ({ state }) => badge(words(state), state === 'Stable' ? 'good' : state === 'Empty' ? 'info' : 'warning')
 
+export const beyondEndBadge = () => badge('Beyond the end', 'bad')
+
+/** @param {Api<'Group'>} group */
+export const groupLag = group => (group.partitionsBeyondEnd ? html`${beyondEndBadge()} ${count(group.lag)}` : count(group.lag))
+
 /** @param {import('../core/scope.js').Scope} scope */
 export function groupsPage(scope) {
   /** @type {import('../ui/list.js').PageResource<Api<'Group'>>} */
@@ -31,7 +36,7 @@ export function groupsPage(scope) {
         ['State', groupState],
         ['Topics', group => shortList((group.topics ?? []).map(topic => topicLink(topic)), 3), 'name'],
         ['Members', group => count(group.members), 'number'],
-        ['Lag', group => count(group.lag), 'number'],
+        ['Lag', groupLag, 'number'],
       ],
     })}`
 }

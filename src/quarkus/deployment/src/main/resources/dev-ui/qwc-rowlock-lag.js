@@ -4,6 +4,9 @@ import { RowlockPage, empty, limitNote, topicLink } from './rowlock-page.js'
 
 /** @import { GroupLag } from './rowlock-api.js' */
 
+/** @param {GroupLag['partitions'][number]} partition */
+const isBeyondEnd = ({ committed, end }) => (committed ?? 0) > end
+
 /** @extends {RowlockPage<GroupLag[]>} */
 class QwcRowlockLag extends RowlockPage {
   #group = ''
@@ -34,7 +37,9 @@ class QwcRowlockLag extends RowlockPage {
   #renderGroup({ group, queue, total, partitionCount, partitions }) {
     return html`<h2>
         ${group} ${queue ? html`<span class="badge">queue</span>` : nothing}
-        <span class="badge ${total ? 'notable' : 'good'}">${total ? `${total.toLocaleString()} behind` : 'caught up'}</span>
+        ${partitions.some(isBeyondEnd)
+          ? html`<span class="badge notable">beyond the end</span>`
+          : html`<span class="badge ${total ? 'notable' : 'good'}">${total ? `${total.toLocaleString()} behind` : 'caught up'}</span>`}
       </h2>
       <table aria-label="Lag of ${group}" style="table-layout: fixed">
         <thead>
@@ -50,7 +55,7 @@ class QwcRowlockLag extends RowlockPage {
             <td class="number">${each.partition}</td>
             <td class="number">${each.committed ?? html`<span class="muted">none</span>`}</td>
             <td class="number">${each.end}</td>
-            <td class="number">${each.lag.toLocaleString()}</td>
+            <td class="number">${isBeyondEnd(each) ? 'beyond the end' : each.lag.toLocaleString()}</td>
           </tr>`)}
         </tbody>
       </table>

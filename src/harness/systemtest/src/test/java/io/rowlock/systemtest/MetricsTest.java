@@ -6,6 +6,7 @@ import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,9 +28,11 @@ import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.BeforeAll;
@@ -208,6 +211,22 @@ class MetricsTest {
             assertThat(rows("v_lag", "billing", "committed_offset, lag")).containsExactly("10 5");
             assertSoleMember("billing", "consumer", orders);
         }
+    }
+
+    @Test
+    @LongTier
+    void theViewsAndMetricsFlagAnOffsetBeyondTheEnd() {
+        TopicPartition partition =
+                new TopicPartition(Clients.topic(cluster, "short", List.of(List.of(1, 2, 3)), Map.of()), 0);
+        try (Admin admin = Clients.admin(cluster)) {
+            Clients.done(admin.alterConsumerGroupOffsets("ahead", Map.of(partition, new OffsetAndMetadata(4711)))
+                    .all());
+        }
+
+        awaitMetrics(Map.of("rowlock_group_offsets_beyond_end{group=ahead}", 1));
+        assertThat(scrape().sum("rowlock_group_offsets_beyond_end{group=" + group + "}"))
+                .isZero();
+        assertThat(rows("v_lag", "ahead", "lag, beyond_end")).containsExactly("0 t");
     }
 
     private static void configureGroup(String groupId, String key, String value) {

@@ -22,7 +22,13 @@ public record GroupDescription(List<GroupMembers.Member> members, Map<TopicParti
             @Nullable Long offset,
             @Nullable Long endOffset,
             @Nullable Long lag,
-            List<String> members) {}
+            List<String> members) {
+
+        /** Whether the group skips the records that will be written below its offset. The lag is then 0. */
+        public boolean beyondEnd() {
+            return offset != null && endOffset != null && offset > endOffset;
+        }
+    }
 
     public static GroupDescription read(Session session, Group.Listed listed) {
         Group group = new Group(session, listed.id());
@@ -53,6 +59,11 @@ public record GroupDescription(List<GroupMembers.Member> members, Map<TopicParti
                 .filter(Objects::nonNull)
                 .mapToLong(Long::longValue)
                 .sum();
+    }
+
+    /** @param ends read after the offsets, so that no consumer has read beyond them */
+    public List<Partition> beyondEnd(Map<TopicPartition, Long> ends) {
+        return partitions(ends).stream().filter(Partition::beyondEnd).toList();
     }
 
     private Map<TopicPartition, List<String>> owners() {

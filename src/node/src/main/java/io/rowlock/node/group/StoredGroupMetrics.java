@@ -32,25 +32,32 @@ import java.util.concurrent.atomic.AtomicBoolean;
 @Singleton
 public class StoredGroupMetrics {
 
-    /** Limits the cardinality of the lag metric. */
+    /** Limits the cardinality of the metrics with a group label. */
     private static final int SERIES_MAX = 200;
 
+    /** The last two columns say whether a row is among the largest for the lag, and for the partitions beyond the end. */
     private static final String LAG = """
-            SELECT o.group_id, t.name, sum(greatest(p.high_watermark - o.next_offset - o.completed, 0))::bigint AS lag
-            FROM rowlock.coordinator_slot s
-            JOIN rowlock.consumer_group g USING (slot)
-            JOIN (
-                SELECT group_id, topic_id, partition_index, committed_offset AS next_offset, 0::bigint AS completed
-                FROM rowlock.group_offset
-                UNION ALL
-                SELECT group_id, topic_id, partition_index, start_offset, completed_count FROM rowlock.share_partition
-            ) o USING (group_id)
-            JOIN rowlock.topic t USING (topic_id)
-            JOIN rowlock.partition_progress p USING (topic_id, partition_index)
-            WHERE s.node_id = ? AND o.next_offset >= 0
-            GROUP BY o.group_id, t.name
-            ORDER BY lag DESC, o.group_id, t.name
-            LIMIT\s""" + SERIES_MAX;
+            SELECT group_id, name, lag, beyond_end, lag_rank <= ?, beyond_end_rank <= ?
+            FROM (
+                SELECT *, row_number() OVER (ORDER BY lag DESC, group_id, name) AS lag_rank,
+                    row_number() OVER (ORDER BY beyond_end DESC, lag DESC, group_id, name) AS beyond_end_rank
+                FROM (
+                    SELECT o.group_id, t.name, sum(greatest(p.high_watermark - o.next_offset - o.completed, 0))::bigint AS lag,
+                        count(*) FILTER (WHERE o.next_offset > p.high_watermark AND o.committed_at < p.valid_at) AS beyond_end
+                    FROM rowlock.coordinator_slot s
+                    JOIN rowlock.consumer_group g USING (slot)
+                    JOIN (
+                        SELECT group_id, topic_id, partition_index, committed_offset AS next_offset, 0::bigint AS completed, committed_at
+                        FROM rowlock.group_offset
+                        UNION ALL
+                        SELECT group_id, topic_id, partition_index, start_offset, completed_count, updated_at FROM rowlock.share_partition
+                    ) o USING (group_id)
+                    JOIN rowlock.topic t USING (topic_id)
+                    JOIN rowlock.reported_end p USING (topic_id, partition_index)
+                    WHERE s.node_id = ? AND o.next_offset >= 0
+                    GROUP BY o.group_id, t.name) AS sums) AS ranked
+            WHERE least(lag_rank, beyond_end_rank) <= ?
+            ORDER BY lag_rank""";
 
     /** Returns a row for each given type, even one without groups. */
     private static final String COUNTS = """
@@ -127,11 +134,19 @@ public class StoredGroupMetrics {
 
     private static void addLag(Connection connection, int nodeId, List<Sample> samples) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement(LAG)) {
-            query.setInt(1, nodeId);
+            query.setInt(1, SERIES_MAX);
+            query.setInt(2, SERIES_MAX);
+            query.setInt(3, nodeId);
+            query.setInt(4, SERIES_MAX);
             try (ResultSet rows = query.executeQuery()) {
                 while (rows.next()) {
-                    samples.add(new Sample(
-                            NodeMetrics.GROUP_LAG, rows.getLong(3), List.of(rows.getString(1), rows.getString(2))));
+                    List<String> labels = List.of(rows.getString(1), rows.getString(2));
+                    if (rows.getBoolean(5)) {
+                        samples.add(new Sample(NodeMetrics.GROUP_LAG, rows.getLong(3), labels));
+                    }
+                    if (rows.getBoolean(6)) {
+                        samples.add(new Sample(NodeMetrics.GROUP_BEYOND_END, rows.getLong(4), labels));
+                    }
                 }
             }
         }

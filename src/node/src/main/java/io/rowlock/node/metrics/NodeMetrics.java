@@ -24,6 +24,12 @@ public final class NodeMetrics {
                     + " coordinates. Only the 200 largest values, as of the previous scrape",
             "group",
             "topic");
+    public static final Metric GROUP_BEYOND_END = Metric.gauge(
+            "rowlock_group_offsets_beyond_end",
+            "Partitions in which a group's offset is beyond the end, by group and topic, for groups that this node"
+                    + " coordinates. Only the 200 largest values, as of the previous scrape",
+            "group",
+            "topic");
     public static final Metric GROUPS_BY_TYPE = Metric.gauge(
             "rowlock_groups_by_type",
             "Groups that this node coordinates, by type: classic, consumer, share or streams. As of the previous scrape",
@@ -39,7 +45,14 @@ public final class NodeMetrics {
     public static List<Metric> all() {
         return Stream.concat(
                         Stream.of(
-                                INFO, SQL_TIMES, SQL_ERRORS, SQL_CONNECTIONS, GROUP_LAG, GROUPS_BY_TYPE, GROUP_MEMBERS),
+                                INFO,
+                                SQL_TIMES,
+                                SQL_ERRORS,
+                                SQL_CONNECTIONS,
+                                GROUP_LAG,
+                                GROUP_BEYOND_END,
+                                GROUPS_BY_TYPE,
+                                GROUP_MEMBERS),
                         BrokerMetrics.all().stream())
                 .toList();
     }

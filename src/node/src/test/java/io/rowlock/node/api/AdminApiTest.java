@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.node.http.HttpFixture;
+import io.rowlock.testkit.wait.Wait;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,13 +151,30 @@ class AdminApiTest extends OnOneNode {
                 .isEqualTo(
                         json(
                                 "{'id':'" + id
-                                        + "','type':'classic','state':'Empty','coordinator':1,'members':0,'topics':['reset'],'lag':4}"));
+                                        + "','type':'classic','state':'Empty','coordinator':1,'members':0,'topics':['reset'],'lag':4,'partitionsBeyondEnd':0}"));
         assertThat(each(api.get(group + "/offsets"), "/lag")).containsExactly("4");
         assertThat(each(api.get(group + "/members"), "/id")).isEmpty();
         assertThat(each(api.get("/groups?filter=billing&type=share"), "/id")).isEmpty();
 
         api.expect(204, "DELETE", group, "");
         api.expect(404, "DELETE", group, "");
+    }
+
+    @Test
+    void anOffsetBeyondTheEndIsFlagged() {
+        api.topic("short", 2);
+        try (Admin admin = Admin.create(clientSettings(Map.of()))) {
+            Wait.result(admin.alterConsumerGroupOffsets(
+                            "ahead",
+                            Map.of(
+                                    new TopicPartition("short", 0), new OffsetAndMetadata(0),
+                                    new TopicPartition("short", 1), new OffsetAndMetadata(1)))
+                    .all()
+                    .toCompletionStage());
+        }
+
+        assertThat(api.get("/groups/ahead").get("partitionsBeyondEnd").asInt()).isOne();
+        assertThat(each(api.get("/groups/ahead/offsets"), "/beyondEnd")).containsExactly("false", "true");
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class GroupRoutes {
                 .put("state", listed.state())
                 .put("coordinator", listed.coordinator());
         if (group == null) {
-            return json.putNull("members").putNull("topics").putNull("lag");
+            return json.putNull("members").putNull("topics").putNull("lag").putNull("partitionsBeyondEnd");
         }
         return json.put("members", group.members().size())
                 .put(
@@ -93,7 +93,8 @@ public final class GroupRoutes {
                                 .map(TopicPartition::topic)
                                 .distinct()
                                 .toList())
-                .put("lag", ends.keySet().containsAll(group.offsets().keySet()) ? group.totalLag(ends) : null);
+                .put("lag", ends.keySet().containsAll(group.offsets().keySet()) ? group.totalLag(ends) : null)
+                .put("partitionsBeyondEnd", group.beyondEnd(ends).size());
     }
 
     private static JsonObject members(Call call) {
@@ -121,6 +122,7 @@ public final class GroupRoutes {
                         .put("offset", Json.int64(partition.offset()))
                         .put("endOffset", Json.int64(partition.endOffset()))
                         .put("lag", partition.lag())
+                        .put("beyondEnd", partition.beyondEnd())
                         .put("members", partition.members()));
     }
 

@@ -57,11 +57,18 @@ public final class GroupCommand extends ClientCommand {
                     .with(
                             "partitions",
                             group.partitions(ends).stream()
-                                    .map(GroupCommand::row)
+                                    .map(each -> output().isJson()
+                                            ? row(each).with("beyondEnd", each.beyondEnd())
+                                            : row(each))
                                     .toList())
                     .with(
                             "members",
                             group.members().stream().map(GroupCommand::row).toList()));
+            for (GroupDescription.Partition each : group.beyondEnd(ends)) {
+                terminal.note("Offset " + each.offset() + " is beyond the end of " + each.id() + ", which is "
+                        + each.endOffset()
+                        + ". The group may skip new records: stop its consumers, and reset the offset.");
+            }
         });
     }
 

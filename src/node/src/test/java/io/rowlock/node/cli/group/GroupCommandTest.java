@@ -9,7 +9,10 @@ import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +56,25 @@ class GroupCommandTest extends OnOneNode {
         assertThat(fail(2, "group delete slow")).contains("--yes");
         run("group delete slow --yes");
         assertThat(fail(1, "group describe slow")).contains("does not exist");
+    }
+
+    @Test
+    void flagsAnOffsetBeyondTheEnd() {
+        run("topic create short -p 2");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap()))) {
+            Wait.result(admin.alterConsumerGroupOffsets(
+                            "ahead",
+                            Map.of(
+                                    new TopicPartition("short", 0), new OffsetAndMetadata(0),
+                                    new TopicPartition("short", 1), new OffsetAndMetadata(1)))
+                    .all()
+                    .toCompletionStage());
+        }
+
+        assertThat(column("ahead", "beyondEnd")).containsExactly("false", "true");
+        assertThat(command().run("group describe ahead").err())
+                .hasLineCount(1)
+                .contains("Offset 1 is beyond the end of short-1, which is 0.");
     }
 
     @Test
