@@ -18,6 +18,7 @@
     <module>src/protocol-generator</module>
     <module>src/protocol</module>
     <module>src/net</module>
+    <module>src/regex</module>
     <module>src/log</module>
     <module>src/broker</module>
     <module>src/sql</module>
@@ -141,6 +142,11 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-regex</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

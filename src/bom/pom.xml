@@ -82,6 +82,11 @@
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-regex</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
         <artifactId>rowlock-ports</artifactId>
         <version>${project.version}</version>
       </dependency>

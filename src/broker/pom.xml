@@ -36,10 +36,9 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-log</artifactId>
     </dependency>
-    <!-- Matches the regular expressions of clients in linear time, with the same syntax as Kafka. -->
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-regex</artifactId>
     </dependency>
     <!-- Only OAUTHBEARER needs it. The node includes it; the embedded broker does not. -->
     <dependency>

@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.group.consumer.ConsumerGroupApis;
 import io.rowlock.broker.api.offsets.ListOffsetsHandler;
@@ -65,8 +66,11 @@ final class Coordinators {
         groups.register(GroupType.STREAMS, StreamsGroup::new);
         // The coordinator of a share group computes its lag.
         peers.serve(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(partitions, threads.readers()).peerService());
-        this.consumerGroupApis =
-                new ConsumerGroupApis(groups, CoordinatorSettings.of(liveSettings), metadata::image, threads.readers());
+        this.consumerGroupApis = new ConsumerGroupApis(
+                groups,
+                CoordinatorSettings.of(liveSettings),
+                metadata::image,
+                new ClientPatterns(ports.clock(), threads.readers()));
         Supplier<CompletionStage<?>> catchUp = () -> stores.metadata()
                 .changesSince(metadata.image().version())
                 .thenCompose(latest -> metadata.awaitVersion(latest.version()));

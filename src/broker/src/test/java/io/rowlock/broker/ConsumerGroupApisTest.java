@@ -145,7 +145,9 @@ class ConsumerGroupApisTest extends GroupApisFixture {
             assertThat(error(invalid)).isEqualTo(ErrorCode.INVALID_REQUEST);
         }
         assertThat(error(join("a").setServerAssignor("sticky"))).isEqualTo(ErrorCode.UNSUPPORTED_ASSIGNOR);
-        assertThat(error(join("a").setSubscribedTopicRegex("["))).isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION);
+        for (String regex : List.of("[", "(?i)[\\x{80}-\\x{ffff}]", "(a?b?c?d?e?f?g?h?i?j?k?l?m?n?o?p?){1000}")) {
+            assertThat(error(join("a").setSubscribedTopicRegex(regex))).isEqualTo(ErrorCode.INVALID_REGULAR_EXPRESSION);
+        }
         assertThat(error(beat("a", 3))).isEqualTo(ErrorCode.UNKNOWN_MEMBER_ID);
         assertThat(error(beat("a", -1))).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
         assertThat(describe().errorCode()).isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND.code());

@@ -138,7 +138,13 @@ class TransactionVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"(", "((a{1000}){1000}){1000}"})
+    @ValueSource(
+            strings = {
+                "(",
+                "((a{1000}){1000}){1000}",
+                "(?i)[\\x{80}-\\x{ffff}]",
+                "(a?b?c?d?e?f?g?h?i?j?k?l?m?n?o?p?){1000}"
+            })
     void rejectsAnInvalidOrHugePattern(String pattern) throws IOException {
         version = 2;
         assertThat(error(ApiKey.LIST_TRANSACTIONS, new ListTransactionsRequest().setTransactionalIdPattern(pattern)))

@@ -1,55 +1,67 @@
 package io.rowlock.broker.api;
 
-import com.google.re2j.Matcher;
-import com.google.re2j.Pattern;
-import com.google.re2j.PatternSyntaxException;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import io.rowlock.ports.Clock;
+import io.rowlock.regex.RejectedPatternException;
+import io.rowlock.regex.UserPattern;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** Compiles the regular expressions of clients. They have the syntax of RE2, and match in linear time. */
+/**
+ * Matches the regular expressions of clients against many names. One expression is matched at a time, so that slow
+ * ones cannot occupy all workers. Thread-safe.
+ */
 public final class ClientPatterns {
 
-    /** The limit on a pattern's length times its repetition counts, which bounds the size of the compiled pattern. */
-    private static final long PATTERN_SIZE_MAX = 100_000;
+    /** A match of fewer steps always completes, also on a machine that stalls. */
+    private static final long STEPS_WITHOUT_TIME_LIMIT = 100_000_000;
 
-    private static final int PATTERN_LENGTH_MAX = 1_000;
-    private static final String REPETITION = "\\{(?:\\d*,)?(\\d{1,9}),?\\}";
+    private static final Duration TIME_MAX = Duration.ofSeconds(1);
 
-    private ClientPatterns() {}
+    private final Clock clock;
+    private final Executor workers;
 
-    /** Returns null if the pattern is invalid or too large. */
-    public static @Nullable Predicate<String> compile(String pattern) {
-        Pattern compiled = parse(pattern);
-        return compiled == null ? null : compiled::matches;
+    /** Completes normally when the last match has ended. */
+    private CompletableFuture<?> idle = CompletableFuture.completedFuture(null);
+
+    public ClientPatterns(Clock clock, Executor workers) {
+        this.clock = clock;
+        this.workers = workers;
     }
 
-    /** Like {@link #compile}, but the pattern may match any part of the text. */
-    public static @Nullable Predicate<CharSequence> compileSearch(String pattern) {
-        Pattern compiled = parse(pattern);
-        return compiled == null ? null : text -> compiled.matcher(text).find();
+    /**
+     * Returns the candidates whose whole name matches. Fails with a {@link RejectedPatternException} if the expression
+     * is invalid, too large or too slow.
+     */
+    public synchronized <T> CompletableFuture<List<T>> filter(
+            String expression, Supplier<List<T>> candidates, Function<T, String> name) {
+        CompletableFuture<List<T>> found =
+                idle.thenApplyAsync(previous -> match(expression, candidates.get(), name), workers);
+        // The caller receives the failure.
+        idle = found.handle((matches, failure) -> true);
+        return found;
     }
 
-    private static @Nullable Pattern parse(String pattern) {
-        try {
-            return isTooLarge(pattern) ? null : Pattern.compile(pattern);
-        } catch (PatternSyntaxException e) {
-            return null;
+    private <T> List<T> match(String expression, List<T> candidates, Function<T, String> nameOf) {
+        UserPattern pattern = UserPattern.compile(expression);
+        long deadlineNanos = clock.monotonicNanos() + TIME_MAX.toNanos();
+        long steps = 0;
+        List<T> found = new ArrayList<>();
+        for (T candidate : candidates) {
+            if (steps > STEPS_WITHOUT_TIME_LIMIT && clock.monotonicNanos() - deadlineNanos > 0) {
+                throw new RejectedPatternException("The pattern takes more than " + TIME_MAX.toSeconds()
+                        + " s to match " + candidates.size() + " names. Use a simpler one.");
+            }
+            String name = nameOf.apply(candidate);
+            steps += (long) pattern.states() * (name.length() + 1);
+            if (pattern.matches(name)) {
+                found.add(candidate);
+            }
         }
-    }
-
-    /** RE2/J expands counted repetitions without a limit, so nested ones could exhaust the heap. */
-    private static boolean isTooLarge(String pattern) {
-        if (pattern.length() > PATTERN_LENGTH_MAX) {
-            return true;
-        }
-        long size = pattern.length();
-        for (Matcher repetition = Pattern.compile(REPETITION).matcher(pattern);
-                size <= PATTERN_SIZE_MAX && repetition.find(); ) {
-            // Only a repeated group or repetition can contain another repetition.
-            boolean nested = repetition.start() > 0 && ")}?*+E".indexOf(pattern.charAt(repetition.start() - 1)) >= 0;
-            long count = Math.max(1, Long.parseLong(repetition.group(1)));
-            size = nested ? size * count : size + count;
-        }
-        return size > PATTERN_SIZE_MAX;
+        return found;
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.broker.api.transaction;
 
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.authorization.RecordAuthorization;
@@ -65,7 +66,8 @@ public record TransactionApis(
         apis.serve(
                 ApiKey.LIST_TRANSACTIONS,
                 TransactionAuthorization.listTransactions(),
-                new ListTransactionsHandler(transactions.coordinator(), clock, workers),
+                new ListTransactionsHandler(
+                        transactions.coordinator(), clock, workers, new ClientPatterns(clock, workers)),
                 clients);
     }
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.group.epoch.EpochGroup;
 import io.rowlock.broker.group.epoch.EpochMember;
 import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.store.MemberSubscription;
+import io.rowlock.regex.RejectedPatternException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -58,7 +59,15 @@ final class RegexSubscriptions {
             @Nullable Throwable failure) {
         running.remove(member);
         MemberSubscription old = member.metadata().subscription();
-        if (failure != null) {
+        if (failure != null && failure.getCause() instanceof RejectedPatternException rejection) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Member {0} of group {1} keeps its previous topics, because {2} was rejected. {3}",
+                    member.id(),
+                    group.groupId(),
+                    match.regex(),
+                    rejection.getMessage());
+        } else if (failure != null) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Failed to match " + match.regex() + " in group " + group.groupId() + "; retrying",

@@ -2,9 +2,11 @@ package io.rowlock.node.api.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.node.api.request.Parameters;
+import io.rowlock.node.api.request.Problems;
+import io.rowlock.regex.RejectedPatternException;
+import io.rowlock.regex.UserPattern;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -42,12 +44,8 @@ final class SearchQuery {
         String query = parameters.requiredText("q");
         boolean exactCase = parameters.flag("caseSensitive");
         if (parameters.flag("regex")) {
-            Predicate<CharSequence> pattern = ClientPatterns.compileSearch(exactCase ? query : "(?i)" + query);
-            if (pattern == null) {
-                throw parameters.unexpected(
-                        "q", query, "a regular expression in RE2 syntax, without large nested repetitions");
-            }
-            matcher = text -> pattern.test(new CancellableText(text, cancelled));
+            UserPattern pattern = compile(parameters, query, exactCase);
+            matcher = text -> pattern.isFoundIn(new CancellableText(text, cancelled));
         } else {
             String lower = query.toLowerCase(Locale.ROOT);
             matcher = text -> exactCase
@@ -75,6 +73,14 @@ final class SearchQuery {
 
     private boolean matchesText(byte @Nullable [] bytes) {
         return bytes != null && matcher.test(new String(bytes, UTF_8));
+    }
+
+    private static UserPattern compile(Parameters parameters, String query, boolean exactCase) {
+        try {
+            return UserPattern.compile(exactCase ? query : "(?i)" + query);
+        } catch (RejectedPatternException e) {
+            throw Problems.invalid("The parameter q is not a usable regular expression. " + e.getMessage());
+        }
     }
 
     private record CancellableText(String text, BooleanSupplier cancelled) implements CharSequence {

@@ -1,6 +1,7 @@
 package io.rowlock.broker.api.group.consumer;
 
 import io.rowlock.broker.api.ApiTable;
+import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.authorization.ConsumerGroupAuthorization;
 import io.rowlock.broker.cluster.feature.Feature;
@@ -13,17 +14,19 @@ import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Registers consumer groups with the coordinator, and their APIs.
  *
- * @param workers for matching patterns, which takes too long for an event loop
+ * @param patterns matches the patterns of subscriptions
  */
 public record ConsumerGroupApis(
-        GroupCoordinator coordinator, CoordinatorSettings settings, Supplier<MetadataImage> image, Executor workers) {
+        GroupCoordinator coordinator,
+        CoordinatorSettings settings,
+        Supplier<MetadataImage> image,
+        ClientPatterns patterns) {
 
     public void register(ApiTable.Builder apis) {
         coordinator.register(
@@ -31,7 +34,7 @@ public record ConsumerGroupApis(
         apis.serve(
                 ApiKey.CONSUMER_GROUP_HEARTBEAT,
                 ConsumerGroupAuthorization.heartbeat(),
-                new ConsumerGroupHeartbeatHandler(this, new TopicPatterns(image, coordinator::topicChanges, workers)),
+                new ConsumerGroupHeartbeatHandler(this, new TopicPatterns(image, coordinator::topicChanges, patterns)),
                 ListenerKind.CLIENT);
         apis.serve(
                 ApiKey.CONSUMER_GROUP_DESCRIBE,

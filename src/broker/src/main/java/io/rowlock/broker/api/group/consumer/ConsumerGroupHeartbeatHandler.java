@@ -1,7 +1,6 @@
 package io.rowlock.broker.api.group.consumer;
 
 import io.rowlock.broker.api.ApiHandler;
-import io.rowlock.broker.api.ClientPatterns;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.group.GroupRequestStrings;
 import io.rowlock.broker.group.consumer.ConsumerGroup;
@@ -13,6 +12,8 @@ import io.rowlock.broker.group.store.AssignedPartition;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.rowlock.regex.RejectedPatternException;
+import io.rowlock.regex.UserPattern;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -73,13 +74,19 @@ record ConsumerGroupHeartbeatHandler(ConsumerGroupApis apis, TopicPatterns patte
                             + " is not supported. Supported assignors: " + String.join(", ", assignors) + ".");
         }
         String regex = request.subscribedTopicRegex();
-        if (regex != null && ClientPatterns.compile(regex) == null) {
+        return regex == null ? null : checkPattern(regex);
+    }
+
+    private static @Nullable GroupException checkPattern(String regex) {
+        try {
+            UserPattern.compile(regex);
+            return null;
+        } catch (RejectedPatternException e) {
             return new GroupException(
                     ErrorCode.INVALID_REGULAR_EXPRESSION,
-                    "SubscribedTopicRegex `" + abbreviated(regex)
-                            + "` is not a valid regular expression in the syntax of RE2, or is too large.");
+                    "SubscribedTopicRegex `" + abbreviated(regex) + "` is not a valid regular expression. "
+                            + e.getMessage());
         }
-        return null;
     }
 
     private static @Nullable String abbreviated(String given) {

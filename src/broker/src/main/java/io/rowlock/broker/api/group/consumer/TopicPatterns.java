@@ -8,14 +8,13 @@ import io.rowlock.broker.group.consumer.TopicMatcher;
 import io.rowlock.broker.security.acl.Access;
 import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.regex.RejectedPatternException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -31,15 +30,15 @@ final class TopicPatterns {
 
     private final Supplier<MetadataImage> image;
     private final LongSupplier topicChanges;
-    private final Executor workers;
+    private final ClientPatterns patterns;
     private final Map<String, CompletableFuture<SortedSet<String>>> matches = new HashMap<>();
     private long matchedAt = -1;
 
     /** @param topicChanges rises after the image has gained or lost a topic */
-    TopicPatterns(Supplier<MetadataImage> image, LongSupplier topicChanges, Executor workers) {
+    TopicPatterns(Supplier<MetadataImage> image, LongSupplier topicChanges, ClientPatterns patterns) {
         this.image = image;
         this.topicChanges = topicChanges;
-        this.workers = workers;
+        this.patterns = patterns;
     }
 
     /** Returns the matcher for a request. Call it on the request's event loop. */
@@ -64,20 +63,23 @@ final class TopicPatterns {
             matches.clear();
             matchedAt = now;
         }
-        // This form turns a rejection by the executor into a failed stage, which the next call replaces.
         return matches.compute(
-                regex,
-                (same, cached) -> cached != null && !cached.isCompletedExceptionally()
-                        ? cached
-                        : CompletableFuture.completedFuture(regex).thenApplyAsync(this::find, workers));
+                regex, (same, cached) -> cached == null || isWorthRetrying(cached) ? find(regex) : cached);
     }
 
-    private SortedSet<String> find(String regex) {
-        Predicate<String> pattern = Objects.requireNonNull(ClientPatterns.compile(regex));
-        return image.get().topics().stream()
-                .map(TopicInfo::name)
-                .filter(pattern)
-                .collect(Collectors.toCollection(TreeSet::new));
+    /** A rejection by the workers may pass, but a rejected pattern would take as long again. */
+    private static boolean isWorthRetrying(CompletableFuture<?> match) {
+        return match.isCompletedExceptionally()
+                && match.handle((topics, failure) -> !(failure.getCause() instanceof RejectedPatternException))
+                        .join();
+    }
+
+    private CompletableFuture<SortedSet<String>> find(String regex) {
+        return patterns.filter(
+                        regex,
+                        () -> image.get().topics().stream().map(TopicInfo::name).toList(),
+                        name -> name)
+                .thenApply(TreeSet::new);
     }
 
     private static SortedSet<String> describable(SortedSet<String> topics, Access access) {
