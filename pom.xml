@@ -76,7 +76,6 @@
     <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.0</jspecify.version>
     <re2j.version>1.8</re2j.version>
-    <wire.version>5.3.3</wire.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -286,11 +285,6 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.squareup.wire</groupId>
-        <artifactId>wire-schema-jvm</artifactId>
-        <version>${wire.version}</version>
       </dependency>
       <dependency>
         <groupId>com.networknt</groupId>

@@ -32,25 +32,6 @@
       <artifactId>proto-google-common-protos</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.squareup.wire</groupId>
-      <artifactId>wire-schema-jvm</artifactId>
-      <!-- Only Wire's parser is used, not its linker and code generators. -->
-      <exclusions>
-        <exclusion>
-          <groupId>com.google.guava</groupId>
-          <artifactId>guava</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.palantir.javapoet</groupId>
-          <artifactId>javapoet</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.squareup</groupId>
-          <artifactId>kotlinpoet-jvm</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <exclusions>
@@ -61,8 +42,8 @@
       </exclusions>
     </dependency>
     <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-regex</artifactId>
     </dependency>
   </dependencies>
 </project>

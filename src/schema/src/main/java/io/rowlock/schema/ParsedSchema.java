@@ -2,6 +2,7 @@ package io.rowlock.schema;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /** A valid schema with its references resolved. Thread-safe. The methods use CPU time, so keep them off event loops. */
 public interface ParsedSchema {
@@ -22,6 +23,26 @@ public interface ParsedSchema {
     String normalized();
 
     /**
+     * Returns a text that is equal for two schemas if a lookup with one finds the other, provided that their references and
+     * {@link #messageIndexes()} agree too. An Avro schema's text includes its references.
+     *
+     * @throws InvalidSchemaException if that text exceeds a limit
+     */
+    String comparable(boolean normalize);
+
+    /**
+     * Returns a text that is equal for two comparable Protobuf schemas if their messages have the same indexes. Returns
+     * nothing if clients disagree about the indexes, because a {@code map} field precedes a nested message. That happens
+     * only in a text that an earlier release stored.
+     */
+    default Optional<String> messageIndexes() {
+        return Optional.of("");
+    }
+
+    /** Returns a measure of the schema's memory without its references: its JSON values or its Protobuf tokens. */
+    int elements();
+
+    /**
      * Returns the schema for the REST parameter {@code format}: {@code serialized} for Protobuf, {@code resolved} for
      * Avro. Any other value gives {@link #canonical()}.
      *
@@ -35,6 +56,7 @@ public interface ParsedSchema {
      * Checks whether this schema can read data that was written with another.
      *
      * @return messages with a path and a cause each, or an empty list if the schemas are compatible
+     * @throws InvalidSchemaException if a stored JSON schema turns out to be invalid
      */
     List<String> incompatibilitiesWith(ParsedSchema writer);
 

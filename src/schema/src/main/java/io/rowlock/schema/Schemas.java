@@ -22,19 +22,42 @@ public final class Schemas {
      * @throws InvalidSchemaException if the schema is malformed, lacks a reference or exceeds a limit
      */
     public static ParsedSchema parse(SchemaType type, String text, Map<String, ParsedSchema> references) {
-        SortedMap<String, ParsedSchema> sorted = new TreeMap<>(references);
-        sorted.forEach((name, reference) -> {
+        return parse(type, text, references, false);
+    }
+
+    /**
+     * Parses the schema of a client's request.
+     *
+     * @param normalizing whether the client itself normalizes, which changes how it counts Protobuf's messages
+     */
+    public static ParsedSchema parse(
+            SchemaType type, String text, Map<String, ParsedSchema> references, boolean normalizing) {
+        ParsedSchema schema = parseOnce(type, text, references, normalizing);
+        if (!schema.canonical().equals(text)) {
+            // The canonical text is what gets stored, so it must be valid and within the limits too.
+            schema = parseStored(type, schema.canonical(), references);
+        }
+        if (type == SchemaType.JSON) {
+            JsonSchema.validate(schema);
+        }
+        return schema;
+    }
+
+    /** Parses a text as the registry serves it, which need not be canonical. */
+    public static ParsedSchema parseStored(SchemaType type, String text, Map<String, ParsedSchema> references) {
+        return parseOnce(type, text, references, false);
+    }
+
+    private static ParsedSchema parseOnce(
+            SchemaType type, String saved, Map<String, ParsedSchema> unsorted, boolean normalizing) {
+        SortedMap<String, ParsedSchema> references = new TreeMap<>(unsorted);
+        references.forEach((name, reference) -> {
             if (reference.type() != type) {
                 throw new InvalidSchemaException("The reference %s has the type %s, but the schema has %s."
                         .formatted(name, reference.type(), type));
             }
         });
-        ParsedSchema schema = parseOnce(type, text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text, sorted);
-        // The canonical text is what gets stored, so it must be valid and within the limits too.
-        return schema.canonical().equals(text) ? schema : parseOnce(type, schema.canonical(), sorted);
-    }
-
-    private static ParsedSchema parseOnce(SchemaType type, String text, Map<String, ParsedSchema> references) {
+        String text = saved.startsWith(BYTE_ORDER_MARK) ? saved.substring(1) : saved;
         Limits.checkSchemaLength(text.length());
         if (text.isBlank()) {
             throw new InvalidSchemaException("The schema is empty.");
@@ -42,7 +65,7 @@ public final class Schemas {
         try {
             return switch (type) {
                 case AVRO -> AvroSchema.parse(text, references);
-                case PROTOBUF -> ProtobufSchema.parse(text, references);
+                case PROTOBUF -> ProtobufSchema.parse(text, references, normalizing);
                 case JSON -> JsonSchema.parse(text, references);
             };
         } catch (StackOverflowError e) {

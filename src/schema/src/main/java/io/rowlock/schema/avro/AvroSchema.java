@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.avro.NameValidator;
 import org.apache.avro.Schema;
 
 /** An Avro schema. It may use every named type of its references. */
@@ -23,10 +24,16 @@ public final class AvroSchema extends AbstractSchema {
 
     private static final int RESOLUTION_WORK_MAX = 10_000_000;
 
+    /** Each use of a name can copy or print it with its namespace. */
+    private static final int NAME_CHARS_MAX = 32 << 20;
+
+    /** The steps of a resolution that count as one of {@link #elements()}. */
+    private static final int WORK_PER_ELEMENT = 100;
+
     private final Schema schema;
 
-    private AvroSchema(Schema schema, String canonical, Map<String, ParsedSchema> references) {
-        super(SchemaType.AVRO, canonical, references);
+    private AvroSchema(Schema schema, String canonical, int elements, Map<String, ParsedSchema> references) {
+        super(SchemaType.AVRO, canonical, elements, references);
         this.schema = schema;
     }
 
@@ -37,11 +44,19 @@ public final class AvroSchema extends AbstractSchema {
                 .map(reference -> ((AvroSchema) reference).schema)
                 .toList());
         Limits.checkTypes(referenced.definitions() + checkNames(json));
+        int values = JsonText.countValues(json);
+        if ((long) Math.max(longestName(json), referenced.longestName()) * (values + referenced.uses())
+                > NAME_CHARS_MAX) {
+            throw new InvalidSchemaException("The Avro schema's longest name times its number of JSON values exceeds "
+                    + NAME_CHARS_MAX + ". Use shorter names.");
+        }
         // Avro's resolution of placeholders takes quadratic time, so it runs only if a schema needs it.
         Schema draft = callAvro(() -> parser(referenced).parseInternal(json.toString()));
         NamedTypes used = NamedTypes.in(List.of(draft));
+        used.all().forEach(AvroSchema::checkSimpleNames);
         Schema schema = used.hasPlaceholders() ? resolve(json, used, referenced) : draft;
-        return new AvroSchema(schema, callAvro(() -> schema.toString(referenced.all(), false)), references);
+        int elements = values + (used.hasPlaceholders() ? (int) (work(used, referenced) / WORK_PER_ELEMENT) : 0);
+        return new AvroSchema(schema, callAvro(() -> schema.toString(referenced.all(), false)), elements, references);
     }
 
     private static Schema resolve(JsonNode json, NamedTypes used, NamedTypes referenced) {
@@ -49,8 +64,7 @@ public final class AvroSchema extends AbstractSchema {
             throw new InvalidSchemaException(
                     Limits.abbreviate("The Avro type " + name + " is unknown. Define it, or add a reference."));
         });
-        long work = (long) (used.definitions() + referenced.definitions()) * (used.uses() + referenced.uses());
-        if (work > RESOLUTION_WORK_MAX) {
+        if (work(used, referenced) > RESOLUTION_WORK_MAX) {
             throw new InvalidSchemaException(
                     "The Avro schema is recursive, and its number of named types times its number of fields exceeds "
                             + RESOLUTION_WORK_MAX + ".");
@@ -58,9 +72,32 @@ public final class AvroSchema extends AbstractSchema {
         return callAvro(() -> parser(referenced).parse(json.toString()));
     }
 
-    /** Confluent's registry accepts defaults of the wrong type, and many schemas in use have one. */
+    private static long work(NamedTypes used, NamedTypes referenced) {
+        return (long) (used.definitions() + referenced.definitions()) * (used.uses() + referenced.uses());
+    }
+
+    /** Confluent's clients check these names, but not namespaces. */
+    private static void checkSimpleNames(Schema type) {
+        List<String> members = switch (type.getType()) {
+            case RECORD -> type.getFields().stream().map(Schema.Field::name).toList();
+            case ENUM -> type.getEnumSymbols();
+            default -> List.of();
+        };
+        Stream.concat(Stream.of(type.getName()), members.stream())
+                .map(NameValidator.UTF_VALIDATOR::validate)
+                .filter(result -> !result.isOK())
+                .findFirst()
+                .ifPresent(result -> {
+                    throw new InvalidSchemaException(
+                            Limits.abbreviate("The Avro schema is invalid: " + result.getErrors()));
+                });
+    }
+
+    /** Many schemas in use have a default of the wrong type, or a namespace such as {@code shop-db.public}. */
     private static Schema.Parser parser(NamedTypes referenced) {
-        return new Schema.Parser().setValidateDefaults(false).addTypes(referenced.all());
+        return new Schema.Parser(NameValidator.NO_VALIDATION)
+                .setValidateDefaults(false)
+                .addTypes(referenced.all());
     }
 
     /** Avro reports bad input with many kinds of exception, including NullPointerException. */
@@ -69,6 +106,9 @@ public final class AvroSchema extends AbstractSchema {
             return call.get();
         } catch (RuntimeException e) {
             throw new InvalidSchemaException(Limits.abbreviate("The Avro schema is invalid: " + e.getMessage()), e);
+        } catch (StackOverflowError e) {
+            // Resolving references nests each type in its first use, which the limit on nesting does not bound.
+            throw new InvalidSchemaException("The schema's types refer to each other in too long a chain.", e);
         }
     }
 
@@ -83,10 +123,29 @@ public final class AvroSchema extends AbstractSchema {
         return types;
     }
 
+    private static int longestName(JsonNode json) {
+        int longest = json.path("name").asText().length()
+                + json.path("namespace").asText().length();
+        for (JsonNode child : json) {
+            longest = Math.max(longest, longestName(child));
+        }
+        return longest;
+    }
+
     /** Avro prints names and its own attributes in one way. That leaves the order of aliases and of other attributes. */
     @Override
     protected String normalize() {
-        JsonNode json = JsonText.sorted(JsonText.read(canonical()));
+        return sorted(canonical());
+    }
+
+    /** A generated class has its references resolved. Confluent's registry always ignores the order of attributes. */
+    @Override
+    public String comparable(boolean normalize) {
+        return sorted(formatted("resolved"));
+    }
+
+    private static String sorted(String text) {
+        JsonNode json = JsonText.sorted(JsonText.read(text));
         sortAliases(json);
         return json.toString();
     }

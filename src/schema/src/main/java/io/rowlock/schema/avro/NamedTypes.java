@@ -57,6 +57,10 @@ final class NamedTypes {
         return types.size();
     }
 
+    int longestName() {
+        return types.keySet().stream().mapToInt(String::length).max().orElse(0);
+    }
+
     /** Counts the fields, union branches and element types. */
     int uses() {
         return uses;

@@ -18,11 +18,13 @@ public abstract class AbstractSchema implements ParsedSchema {
 
     private final SchemaType type;
     private final String canonical;
+    private final int elements;
     private final Map<String, ParsedSchema> references;
 
-    protected AbstractSchema(SchemaType type, String canonical, Map<String, ParsedSchema> references) {
+    protected AbstractSchema(SchemaType type, String canonical, int elements, Map<String, ParsedSchema> references) {
         this.type = type;
         this.canonical = canonical;
+        this.elements = elements;
         this.references = references;
     }
 
@@ -45,8 +47,13 @@ public abstract class AbstractSchema implements ParsedSchema {
     }
 
     @Override
+    public final int elements() {
+        return elements;
+    }
+
+    @Override
     public final String normalized() {
-        return Schemas.parse(type, normalize(), references).canonical();
+        return Schemas.parseStored(type, normalize(), references).canonical();
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.rowlock.schema.common;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -13,6 +15,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rowlock.schema.InvalidSchemaException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -39,6 +43,7 @@ public final class JsonText {
 
     public static JsonNode read(String text) {
         try {
+            Limits.checkElements(countValues(text));
             JsonNode json = MAPPER.readTree(text);
             if (json.isMissingNode()) {
                 throw new InvalidSchemaException("The schema is empty.");
@@ -47,9 +52,31 @@ public final class JsonText {
             return json;
         } catch (JsonProcessingException e) {
             throw new InvalidSchemaException(Limits.abbreviate("The schema cannot be read as JSON: " + describe(e)), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Reading a string cannot fail", e);
         } catch (NumberFormatException e) {
             throw new InvalidSchemaException(Limits.abbreviate("A number is out of range: " + e.getMessage()), e);
         }
+    }
+
+    /** Counts without a tree, which takes up to 40 times the memory of the text. */
+    private static int countValues(String text) throws IOException {
+        int count = 0;
+        try (JsonParser parser = MAPPER.createParser(text)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                count += token.isStructStart() || token.isScalarValue() ? 1 : 0;
+            }
+        }
+        return count;
+    }
+
+    /** Counts the value and all values in it. */
+    public static int countValues(JsonNode json) {
+        int count = 1;
+        for (JsonNode child : json) {
+            count += countValues(child);
+        }
+        return count;
     }
 
     private static void checkExponents(JsonNode json) {

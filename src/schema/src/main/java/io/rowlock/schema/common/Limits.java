@@ -10,8 +10,14 @@ public final class Limits {
     public static final int NESTING = 200;
 
     public static final int NAME_LENGTH = 1_000;
-    /** Applies to Avro's named types, and to Protobuf's blocks in braces. */
+    /** Applies to Avro's named types, and to Protobuf's definitions in braces. */
     public static final int TYPES = 5_000;
+
+    /** Applies to the values of a schema in JSON, the tokens of .proto text, and the fields of a descriptor. */
+    public static final int ELEMENTS = 200_000;
+
+    /** The memory that the decoder of a Protobuf record may hold besides the record and its JSON text. */
+    public static final int DECODING_BYTES = 32 << 20;
 
     public static final int CHECK_STEPS = 1_000_000;
     public static final int CHECK_DEPTH = 500;
@@ -39,6 +45,13 @@ public final class Limits {
     public static void checkTypes(int count) {
         if (count > TYPES) {
             throw new InvalidSchemaException("The schema has more than " + TYPES + " definitions.");
+        }
+    }
+
+    public static void checkElements(int count) {
+        if (count > ELEMENTS) {
+            throw new InvalidSchemaException("The schema has more than " + ELEMENTS
+                    + " JSON values or Protobuf tokens. Remove the definitions that it does not use.");
         }
     }
 

@@ -46,7 +46,7 @@ record Assertions(
             "minProperties",
             "maxProperties");
 
-    private static Assertions only(Set<Kind> kinds) {
+    static Assertions only(Set<Kind> kinds) {
         return new Assertions(kinds, null, Map.of(), null, false, Set.of(), Map.of());
     }
 
@@ -62,6 +62,11 @@ record Assertions(
         if (values != null) {
             kinds.retainAll(values.values());
         }
+        if (Conjunction.CHOICES.stream()
+                .map(schema::path)
+                .anyMatch(branches -> branches.isArray() && branches.isEmpty())) {
+            kinds.clear();
+        }
         Map<String, Set<String>> dependentRequired = new LinkedHashMap<>();
         schema.path(draft.has("dependencies") ? "dependencies" : "dependentRequired")
                 .forEachEntry((name, names) -> {
@@ -69,14 +74,17 @@ record Assertions(
                         dependentRequired.put(name, strings(names));
                     }
                 });
+        Map<String, BigDecimal> numbers = numbers(schema, draft);
+        Set<String> required = strings(schema.path("required"));
+        // Most subschemas have none of these keywords, and share the empty collections.
         return new Assertions(
                 kinds,
                 values,
-                numbers(schema, draft),
+                numbers.isEmpty() ? Map.of() : numbers,
                 schema.path("pattern").textValue(),
                 schema.path("uniqueItems").booleanValue(),
-                strings(schema.path("required")),
-                dependentRequired);
+                required.isEmpty() ? Set.of() : required,
+                dependentRequired.isEmpty() ? Map.of() : dependentRequired);
     }
 
     /** Estimates the steps of a comparison with these assertions. */

@@ -8,6 +8,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -15,10 +16,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Validates a document, and links its subschemas with each other and with those of its references. */
+/**
+ * Validates a document, and links its subschemas with each other and with those of its references. As in Confluent's
+ * registry, a defect counts only if the root uses its subschema.
+ */
 final class GraphReader {
+    private static final int SUBSCHEMAS_MAX = 50_000;
+
+    /** References can lead into a {@code const}, so that many subschemas have a copy of the same value. */
+    private static final int WEIGHT_MAX = 500_000;
+
+    private static final int CHARS_PER_WEIGHT = 16;
+    private static final Pattern META_SCHEMA = Pattern.compile("https?://json-schema\\.org/draft[-/][\\d-]+/schema");
 
     static final Set<String> MAPS =
             Set.of("properties", "patternProperties", "dependentSchemas", "dependencies", "definitions", "$defs");
@@ -51,24 +64,73 @@ final class GraphReader {
     private final IdentityHashMap<JsonNode, Subschema> subschemas = new IdentityHashMap<>();
     private final Deque<Runnable> unlinked = new ArrayDeque<>();
     private final Set<String> dynamicAnchors = new HashSet<>();
+
+    /** The first defect of each subschema. A message is built only if it is reported. */
+    private final Map<Subschema, Supplier<String>> defects = new HashMap<>();
+
     private boolean dynamic;
+    private int count;
+    private long weight;
 
     private GraphReader() {}
 
     static Graph read(Document document) {
         GraphReader reader = new GraphReader();
-        Subschema root = reader.root(document, "", true).schema();
+        Subschema root = reader.root(document, "").schema();
         while (!reader.unlinked.isEmpty()) {
             reader.unlinked.remove().run();
         }
+        reader.rejectUsedDefects(root);
         return new Graph(root, reader.dynamic);
     }
 
-    private Target root(Document document, String name, boolean validate) {
+    private void rejectUsedDefects(Subschema root) {
+        Set<Subschema> visited = new HashSet<>();
+        for (Deque<Subschema> pending = new ArrayDeque<>(List.of(root)); !defects.isEmpty() && !pending.isEmpty(); ) {
+            Subschema next = pending.remove();
+            Supplier<String> defect = defects.get(next);
+            if (defect != null) {
+                throw new InvalidSchemaException(
+                        Limits.abbreviate("The JSON schema is invalid at " + next.location() + defect.get()));
+            }
+            if (visited.add(next)) {
+                next.children().values().forEach(children -> pending.addAll(children.values()));
+            }
+        }
+    }
+
+    private Subschema create(@Nullable Subschema parent, String step, Assertions assertions, boolean hasDefault) {
+        if (++count > SUBSCHEMAS_MAX) {
+            throw new InvalidSchemaException("The JSON schema and its references have more than " + SUBSCHEMAS_MAX
+                    + " subschemas. Remove the definitions that it does not use.");
+        }
+        Subschema schema = new Subschema(parent, step, assertions, hasDefault);
+        charge(schema.weight);
+        if (assertions.values() != null) {
+            assertions.values().keySet().forEach(value -> charge(value.length() / CHARS_PER_WEIGHT));
+        }
+        return schema;
+    }
+
+    private void charge(int added) {
+        weight += added;
+        if (weight > WEIGHT_MAX) {
+            throw new InvalidSchemaException(
+                    "The JSON schema's subschemas have too many or too long constants and ids together.");
+        }
+    }
+
+    private Subschema defective(@Nullable Subschema parent, String step, Supplier<String> defect) {
+        Subschema schema = create(parent, step, Assertions.NONE, false);
+        defects.put(schema, defect);
+        return schema;
+    }
+
+    private Target root(Document document, String name) {
         Target root = roots.get(document);
         if (root == null) {
             Scope scope = new Scope(document, "");
-            Subschema schema = read(document.json(), null, name + "#", scope, validate);
+            Subschema schema = read(document.json(), null, name + "#", scope);
             root = new Target(document.json(), schema, enter(document.json(), scope));
             roots.put(document, root);
             anchors.put(new Anchor(root.scope(), ""), root);
@@ -76,33 +138,35 @@ final class GraphReader {
         return root;
     }
 
-    private Subschema read(JsonNode json, @Nullable Subschema parent, String step, Scope outer, boolean validate) {
+    private Subschema read(JsonNode json, @Nullable Subschema parent, String step, Scope outer) {
         if (json.isBoolean()) {
-            return new Subschema(parent, step, json.booleanValue() ? Assertions.NONE : Assertions.NEVER, false);
+            return create(parent, step, json.booleanValue() ? Assertions.NONE : Assertions.NEVER, false);
         }
         if (!(json instanceof ObjectNode object)) {
-            throw invalid(parent, step + ": a schema is an object or a boolean");
+            return defective(parent, step, () -> ": a schema is an object or a boolean");
         }
         Subschema known = subschemas.get(json);
         if (known != null) {
             return known;
         }
         Draft draft = outer.document().draft();
-        if (validate) {
-            MetaSchemas.violation(object, draft).ifPresent(violation -> {
-                throw invalid(parent, step + violation);
-            });
+        if (MetaSchemas.violation(object, draft).isPresent()) {
+            Subschema schema = defective(
+                    parent, step, () -> MetaSchemas.violation(object, draft).orElseThrow());
+            subschemas.put(json, schema);
+            return schema;
         }
         // Before draft 2019-09, the keywords beside a $ref have no effect.
         boolean effective = !json.has("$ref") || draft.isAtLeast(Draft.V2019);
-        Subschema schema = new Subschema(
-                parent, step, effective ? Assertions.of(json, draft) : Assertions.NONE, json.has("default"));
+        Subschema schema =
+                create(parent, step, effective ? Assertions.of(json, draft) : Assertions.NONE, json.has("default"));
         subschemas.put(json, schema);
         Target target = new Target(json, schema, enter(json, outer));
+        charge(target.scope().equals(outer) ? 0 : target.scope().base().length() / CHARS_PER_WEIGHT);
         addAnchors(target, outer);
         json.forEachEntry((keyword, value) -> {
             if (draft.has(keyword)) {
-                readChildren(target, keyword, value, effective ? modernKeyword(json, keyword, draft) : null, validate);
+                readChildren(target, keyword, value, effective ? modernKeyword(json, keyword, draft) : null);
             }
         });
         for (String keyword : REFERENCES) {
@@ -128,8 +192,7 @@ final class GraphReader {
         };
     }
 
-    private void readChildren(
-            Target parent, String keyword, JsonNode value, @Nullable String storeAs, boolean validate) {
+    private void readChildren(Target parent, String keyword, JsonNode value, @Nullable String storeAs) {
         Map<String, JsonNode> children = new LinkedHashMap<>();
         boolean single = false;
         if (MAPS.contains(keyword)) {
@@ -144,7 +207,7 @@ final class GraphReader {
         for (Map.Entry<String, JsonNode> each : children.entrySet()) {
             String step = "/" + keyword
                     + (single ? "" : "/" + each.getKey().replace("~", "~0").replace("/", "~1"));
-            Subschema child = read(each.getValue(), parent.schema(), step, parent.scope(), validate);
+            Subschema child = read(each.getValue(), parent.schema(), step, parent.scope());
             if (storeAs != null) {
                 parent.schema().add(storeAs, each.getKey(), child);
             }
@@ -183,23 +246,26 @@ final class GraphReader {
                 new Anchor(new Scope(document, Document.resolve(from.scope().base(), address)), ""));
         if (resource == null) {
             Document referenced = document.find(from.scope().base(), address);
+            if (referenced == null
+                    && META_SCHEMA.matcher(ref).lookingAt()
+                    && fragment(ref).isEmpty()) {
+                return create(from.schema(), "/$ref", Assertions.only(EnumSet.of(Kind.OBJECT, Kind.BOOLEAN)), false);
+            }
             if (referenced == null) {
-                throw invalid(
+                return defective(
                         from.schema(),
-                        ": $ref \"" + ref + "\" is unknown. Register that schema, and add a reference named \""
+                        "",
+                        () -> ": $ref \"" + ref + "\" is unknown. Register that schema, and add a reference named \""
                                 + address + "\"");
             }
-            resource = root(referenced, address, false);
+            resource = root(referenced, address);
         }
         Subschema target = find(resource, fragment(ref));
         if (target == null && address.isEmpty()) {
             // Generators give subschemas an id, and still point from the root of the document.
-            target = find(root(document, "", false), fragment(ref));
+            target = find(root(document, ""), fragment(ref));
         }
-        if (target == null) {
-            throw invalid(from.schema(), ": $ref \"" + ref + "\" points to nothing");
-        }
-        return target;
+        return target == null ? defective(from.schema(), "", () -> ": $ref \"" + ref + "\" points to nothing") : target;
     }
 
     private @Nullable Subschema find(Target resource, String fragment) {
@@ -208,7 +274,7 @@ final class GraphReader {
             return anchored == null ? null : anchored.schema();
         }
         JsonNode json = resource.json().at(fragment);
-        return json.isMissingNode() ? null : read(json, resource.schema(), fragment, resource.scope(), true);
+        return json.isMissingNode() ? null : read(json, resource.schema(), fragment, resource.scope());
     }
 
     private static String fragment(String uri) {
@@ -216,10 +282,5 @@ final class GraphReader {
         // A plus sign, and a percent sign without two digits, stand for themselves.
         return URLDecoder.decode(
                 fragment.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
-    }
-
-    private static InvalidSchemaException invalid(@Nullable Subschema at, String rest) {
-        return new InvalidSchemaException(
-                Limits.abbreviate("The JSON schema is invalid at " + (at == null ? "" : at.location()) + rest));
     }
 }

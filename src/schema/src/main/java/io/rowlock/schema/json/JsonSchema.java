@@ -10,9 +10,11 @@ import io.rowlock.schema.common.AbstractSchema;
 import io.rowlock.schema.common.Budget;
 import io.rowlock.schema.common.JsonText;
 import java.io.IOException;
+import java.lang.ref.SoftReference;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A JSON Schema. Each {@code $ref} points into the schema itself, or into a direct or indirect reference. */
 public final class JsonSchema extends AbstractSchema {
@@ -20,12 +22,27 @@ public final class JsonSchema extends AbstractSchema {
     private static final JsonFactory RECORDS = new JsonFactory();
 
     private final Document document;
-    private final Graph graph;
+
+    /** A graph has its own copy of all references, and is cheap to build again. */
+    private volatile SoftReference<@Nullable Graph> graph = new SoftReference<>(null);
 
     private JsonSchema(Document document, Map<String, ParsedSchema> references) {
-        super(SchemaType.JSON, document.json().toString(), references);
+        super(SchemaType.JSON, document.json().toString(), JsonText.countValues(document.json()), references);
         this.document = document;
-        this.graph = GraphReader.read(document);
+    }
+
+    /** Checks the keywords of a parsed JSON schema. Only a comparison depends on them. */
+    public static void validate(ParsedSchema schema) {
+        ((JsonSchema) schema).graph();
+    }
+
+    private Graph graph() {
+        Graph built = graph.get();
+        if (built == null) {
+            built = GraphReader.read(document);
+            graph = new SoftReference<>(built);
+        }
+        return built;
     }
 
     public static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
@@ -40,13 +57,19 @@ public final class JsonSchema extends AbstractSchema {
     }
 
     @Override
+    public String comparable(boolean normalize) {
+        return normalize ? normalize() : canonical();
+    }
+
+    @Override
     protected Stream<String> compare(ParsedSchema other, Budget budget) {
         JsonSchema writer = (JsonSchema) other;
-        if ((graph.dynamic() || writer.graph.dynamic()) && !canonical().equals(writer.canonical())) {
+        Graph read = graph();
+        Graph written = writer.graph();
+        if ((read.dynamic() || written.dynamic()) && !canonical().equals(writer.canonical())) {
             return Stream.of("#: changed schemas that override a dynamic anchor cannot be compared");
         }
-        return new Inclusion(budget)
-                .check(writer.graph.root(), graph.root()).stream().map(Problem::message);
+        return new Inclusion(budget).check(written.root(), read.root()).stream().map(Problem::message);
     }
 
     /** Checks only that the record is JSON. Numbers retain their digits. */

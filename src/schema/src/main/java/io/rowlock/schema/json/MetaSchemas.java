@@ -1,7 +1,6 @@
 package io.rowlock.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
@@ -12,9 +11,11 @@ import com.networknt.schema.SchemaValidatorsConfig;
 import com.networknt.schema.SpecVersion.VersionFlag;
 import com.networknt.schema.ValidationMessage;
 import com.networknt.schema.resource.AllowSchemaLoader;
+import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -23,7 +24,30 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class MetaSchemas {
 
+    /** The validator creates a message for each wrong element, and there are only seven types. */
+    private static final int ELEMENTS_CHECKED = 8;
+
     private static final Map<Draft, JsonSchema> LOADED = new ConcurrentHashMap<>();
+
+    /** The keywords that do not restrict a value. */
+    private static final Set<String> UNCHECKED = Set.of(
+            "$anchor",
+            "$comment",
+            "$defs",
+            "$id",
+            "$schema",
+            "contentEncoding",
+            "contentMediaType",
+            "contentSchema",
+            "definitions",
+            "deprecated",
+            "description",
+            "examples",
+            "format",
+            "id",
+            "readOnly",
+            "title",
+            "writeOnly");
 
     private MetaSchemas() {}
 
@@ -40,34 +64,64 @@ final class MetaSchemas {
                 shallow.set(keyword, withoutSubschemas(keyword, value));
             }
         });
+        if (shallow.isEmpty()) {
+            return Optional.empty();
+        }
         return LOADED.computeIfAbsent(draft, MetaSchemas::load).validate(shallow).stream()
                 .findFirst()
                 .map(ValidationMessage::getMessage);
     }
 
-    /** Generators often write an empty list, or a value twice. Both are harmless. */
+    /** Generators often write an empty list, a value twice, or an annotation of another type. All are harmless. */
     private static boolean isTolerated(String keyword, JsonNode value) {
-        return value.isArray()
-                && (keyword.equals("enum")
-                        || (keyword.equals("required") && value.valueStream().allMatch(JsonNode::isTextual)));
+        if (UNCHECKED.contains(keyword)) {
+            return true;
+        }
+        return (value.isArray() && keyword.equals("enum")) || (keyword.equals("required") && isNames(keyword, value));
     }
 
     private static JsonNode withoutSubschemas(String keyword, JsonNode value) {
         ObjectNode empty = JsonNodeFactory.instance.objectNode();
+        if (keyword.equals("type") && value.isArray()) {
+            return JsonNodeFactory.instance
+                    .arrayNode()
+                    .addAll(value.valueStream()
+                            .distinct()
+                            .limit(ELEMENTS_CHECKED)
+                            .toList());
+        }
         if (value.isObject() && GraphReader.MAPS.contains(keyword)) {
-            value.forEachEntry((name, member) -> {
-                if (!member.isObject()) {
-                    empty.set(name, member);
-                }
-            });
+            value.propertyStream()
+                    .filter(member -> !member.getValue().isObject() && !isNames(keyword, member.getValue()))
+                    .sorted(Comparator.comparing(member -> member.getValue().isBoolean()))
+                    .limit(ELEMENTS_CHECKED)
+                    .forEach(member -> empty.set(member.getKey(), shortened(member.getValue())));
             return empty;
         }
         if (value.isArray() && GraphReader.LISTS.contains(keyword)) {
-            ArrayNode elements = JsonNodeFactory.instance.arrayNode();
-            value.forEach(element -> elements.add(element.isObject() ? empty : element));
-            return elements;
+            // GraphReader checks the elements.
+            return JsonNodeFactory.instance.arrayNode().add(empty);
         }
-        return value.isObject() ? empty : value;
+        return value.isObject() ? empty : shortened(value);
+    }
+
+    private static boolean isNames(String keyword, JsonNode value) {
+        return (keyword.equals("required") || keyword.equals("dependencies"))
+                && value.isArray()
+                && value.valueStream().allMatch(JsonNode::isTextual);
+    }
+
+    /** Leaves the first elements of an array that are no strings. */
+    private static JsonNode shortened(JsonNode value) {
+        if (!value.isArray()) {
+            return value;
+        }
+        return JsonNodeFactory.instance
+                .arrayNode()
+                .addAll(value.valueStream()
+                        .sorted(Comparator.comparing(JsonNode::isTextual))
+                        .limit(ELEMENTS_CHECKED)
+                        .toList());
     }
 
     private static JsonSchema load(Draft draft) {

@@ -39,7 +39,8 @@ final class BuiltInFiles {
             syntax = "proto3";
             package confluent;
             import "google/protobuf/descriptor.proto";
-            message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; }
+            message Meta { string doc = 1; map<string, string> params = 2; repeated string tags = 3; repeated Rule rules = 4; }
+            message Rule { string name = 1; string doc = 2; string expr = 3; string sql = 4; }
             extend google.protobuf.FileOptions { Meta file_meta = 1088; }
             extend google.protobuf.MessageOptions { Meta message_meta = 1088; }
             extend google.protobuf.FieldOptions { Meta field_meta = 1088; }
@@ -53,7 +54,17 @@ final class BuiltInFiles {
             message Decimal { bytes value = 1; uint32 precision = 2; int32 scale = 3; }
             """;
 
+    private static final String VARIANT = """
+            syntax = "proto3";
+            package confluent.type;
+            message Variant { bytes metadata = 1; bytes value = 2; }
+            """;
+
     private BuiltInFiles() {}
+
+    private static FileDescriptor read(String text) {
+        return ProtoReader.read(text, new Linker(Map.of())).descriptor();
+    }
 
     /** Returns one of Protobuf's own files. Options and well-known types work only with these instances. */
     static @Nullable FileDescriptor wellKnown(String name) {
@@ -76,9 +87,9 @@ final class BuiltInFiles {
     /** Returns a file that a reference of the same name may replace. */
     static @Nullable FileDescriptor common(String name) {
         return switch (name) {
-            case "confluent/meta.proto" -> ProtoReader.read(META, new Linker(Map.of()));
-            case "confluent/type/decimal.proto", "confluent/types/decimal.proto" ->
-                ProtoReader.read(DECIMAL, new Linker(Map.of()));
+            case "confluent/meta.proto" -> read(META);
+            case "confluent/type/decimal.proto", "confluent/types/decimal.proto" -> read(DECIMAL);
+            case "confluent/type/variant.proto" -> read(VARIANT);
             case "google/type/calendar_period.proto" -> CalendarPeriodProto.getDescriptor();
             case "google/type/color.proto" -> ColorProto.getDescriptor();
             case "google/type/date.proto" -> DateProto.getDescriptor();

@@ -3,48 +3,134 @@ package io.rowlock.schema.protobuf;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
+import io.rowlock.schema.common.Limits;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A record's message. In Confluent's wire format, a count and that many indexes precede it. They are the path to its type
  * in the file, and a count of 0 stands for the first type.
  */
-record IndexedMessage(Descriptor type, UnknownFieldSet fields) {
+record IndexedMessage(Descriptor type, ByteString bytes) {
 
-    static IndexedMessage read(FileDescriptor file, byte[] payload) throws IOException {
-        ByteString bytes = ByteString.copyFrom(payload);
-        Descriptor first = select(file.getMessageTypes(), 0);
+    static IndexedMessage read(ProtoFile file, byte[] payload) throws IOException {
+        ByteString bytes = UnsafeByteOperations.unsafeWrap(payload);
+        List<Descriptor> types = topLevelTypes(file.descriptor());
+        Descriptor first = select(types, 0);
         try {
-            return withIndexes(first, bytes);
+            return withIndexes(file, types, bytes);
         } catch (IOException e) {
             // The serializer of @kafkajs/confluent-schema-registry writes no indexes.
-            try {
-                UnknownFieldSet fields = ProtobufDecoder.split(bytes);
-                if (fields.asMap().keySet().stream().allMatch(number -> first.findFieldByNumber(number) != null)) {
-                    return new IndexedMessage(first, fields);
-                }
-            } catch (InvalidProtocolBufferException withoutIndexes) {
-                e.addSuppressed(withoutIndexes);
+            if (fits(first, bytes)) {
+                return new IndexedMessage(first, bytes);
             }
             throw e;
         }
     }
 
-    private static IndexedMessage withIndexes(Descriptor first, ByteString bytes) throws IOException {
+    /** A file that only passes on one public import stands for that file, as in Confluent's Java client. */
+    private static List<Descriptor> topLevelTypes(FileDescriptor file) {
+        return file.getMessageTypes().isEmpty() && file.getPublicDependencies().size() == 1
+                ? topLevelTypes(file.getPublicDependencies().get(0))
+                : file.getMessageTypes();
+    }
+
+    private static IndexedMessage withIndexes(ProtoFile file, List<Descriptor> types, ByteString bytes)
+            throws IOException {
         CodedInputStream input = bytes.newCodedInput();
         int count = input.readSInt32();
-        if (count < 0) {
+        if (count < 0 || count > Limits.NESTING) {
             throw new IOException("It has " + count + " message indexes.");
         }
-        Descriptor type = first;
-        for (int i = 0; i < count; i++) {
-            type = select(i == 0 ? first.getFile().getMessageTypes() : type.getNestedTypes(), input.readSInt32());
+        // Both paths are the same, except in a text with unknown indexes: see ParsedSchema.messageIndexes.
+        Descriptor byProtoc = select(types, count == 0 ? 0 : input.readSInt32());
+        Descriptor byText = byProtoc;
+        int index = 0;
+        for (int i = 1; i < count; i++) {
+            index = input.readSInt32();
+            byProtoc = nestedByProtoc(byProtoc, index);
+            byText = nested(byText, index, file::counts);
         }
-        return new IndexedMessage(type, ProtobufDecoder.split(bytes.substring(input.getTotalBytesRead())));
+        ByteString message = bytes.substring(input.getTotalBytesRead());
+        ProtobufDecoder.weigh(message);
+        List<Descriptor> candidates = Stream.of(byProtoc, byText)
+                .filter(Objects::nonNull)
+                .filter(type -> !ProtoFile.isEntry(type))
+                .distinct()
+                .toList();
+        if (candidates.isEmpty()) {
+            throw new IOException("The schema has no message with index " + index + ".");
+        }
+        return new IndexedMessage(candidates.size() == 1 ? candidates.get(0) : choose(candidates, message), message);
+    }
+
+    /**
+     * No record has an entry type. If the index names one that follows all messages, its producer compiled a text with the map
+     * before them. The message is then still certain if it is the last one, or the only one.
+     */
+    private static @Nullable Descriptor nestedByProtoc(@Nullable Descriptor outer, int index) {
+        Descriptor type = nested(outer, index, any -> true);
+        if (outer == null
+                || type == null
+                || !ProtoFile.isEntry(type)
+                || !ProtoFile.leadingEntries(outer).isEmpty()) {
+            return type;
+        }
+        List<Descriptor> all = outer.getNestedTypes();
+        int messages =
+                (int) all.stream().filter(each -> !ProtoFile.isEntry(each)).count();
+        return messages == 1 || (messages > 1 && index == all.size() - 1) ? all.get(messages - 1) : null;
+    }
+
+    private static @Nullable Descriptor nested(@Nullable Descriptor outer, int index, Predicate<Descriptor> counts) {
+        return outer == null || index < 0
+                ? null
+                : outer.getNestedTypes().stream()
+                        .filter(counts)
+                        .skip(index)
+                        .findFirst()
+                        .orElse(null);
+    }
+
+    private static Descriptor choose(List<Descriptor> candidates, ByteString message) throws IOException {
+        List<Descriptor> fitting =
+                candidates.stream().filter(type -> fits(type, message)).toList();
+        if (fitting.size() != 1) {
+            throw new IOException(
+                    "Its type is %s or %s, depending on whether its producer counts the entry types of maps."
+                            .formatted(
+                                    candidates.get(0).getFullName(),
+                                    candidates.get(1).getFullName()));
+        }
+        return fitting.get(0);
+    }
+
+    /** Whether the type has each field of the message, with that encoding. */
+    private static boolean fits(Descriptor type, ByteString message) {
+        try {
+            CodedInputStream input = message.newCodedInput();
+            for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
+                FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+                int wireType = WireFormat.getTagWireType(tag);
+                if (field == null
+                        || !(wireType == field.getLiteType().getWireType()
+                                || (field.isPackable() && wireType == WireFormat.WIRETYPE_LENGTH_DELIMITED))) {
+                    return false;
+                }
+                input.skipField(tag);
+            }
+            return true;
+        } catch (IOException notAMessage) {
+            return false;
+        }
     }
 
     private static Descriptor select(List<Descriptor> types, int index) throws IOException {

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.rowlock.schema.common.Limits;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Derives names in the way of protoc. */
 final class Names {
@@ -11,7 +12,13 @@ final class Names {
     /** Resolving a type name tries each enclosing scope. */
     private static final int PARTS_MAX = 32;
 
+    private static final Pattern IDENTIFIER = Pattern.compile("[A-Za-z_]\\w*");
+
     private Names() {}
+
+    static boolean isIdentifier(String name) {
+        return IDENTIFIER.matcher(name).matches();
+    }
 
     /** Returns a full name, if it is within the limits. */
     static String join(String scope, String name) {

@@ -5,7 +5,6 @@ import com.google.protobuf.DescriptorProtos.UninterpretedOption;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.ExtensionRegistry;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
@@ -20,7 +19,7 @@ import java.util.stream.Collectors;
 /** Prints options and constants as .proto text. */
 final class OptionPrinter {
 
-    private final ExtensionRegistry extensions;
+    private final Extensions extensions;
 
     OptionPrinter(FileDescriptor file) {
         this.extensions = Extensions.visibleIn(file);
@@ -40,7 +39,8 @@ final class OptionPrinter {
     /** In a serialized descriptor, custom options are unknown fields until they are parsed with their definitions. */
     private Message withCustomOptions(Message options) {
         try {
-            return options.getParserForType().parsePartialFrom(options.toByteString(), extensions);
+            return options.getParserForType()
+                    .parsePartialFrom(options.toByteString(), extensions.forValues(options.getSerializedSize()));
         } catch (InvalidProtocolBufferException | UninitializedMessageException e) {
             throw Linker.invalid("A custom option is malformed: " + e.getMessage());
         }

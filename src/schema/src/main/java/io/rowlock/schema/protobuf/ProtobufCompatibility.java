@@ -97,16 +97,31 @@ final class ProtobufCompatibility {
             reportTypes(reader, writer, "FIELD_KIND_CHANGED");
         } else if (encoding(reader) != encoding(writer)) {
             reportTypes(reader, writer, message ? "FIELD_KIND_CHANGED" : "FIELD_SCALAR_KIND_CHANGED");
-        } else if (message && !reader.isMapField() && !Names.ofType(reader).equals(Names.ofType(writer))) {
+        } else if (message && !reader.isMapField() && !localName(reader).equals(localName(writer))) {
             reportTypes(reader, writer, "FIELD_NAMED_TYPE_CHANGED");
         } else if (message) {
             enqueue(reader.getMessageType(), writer.getMessageType());
-        } else if (reader.isRepeated() != writer.isRepeated() && encoding(reader) != FieldDescriptor.Type.BYTES) {
+        } else if (reader.isRepeated() != writer.isRepeated()
+                && encoding(reader) != FieldDescriptor.Type.BYTES
+                && (writer.isRepeated() || hasLabel(writer))) {
             report(
                     reader,
                     "this numeric field is repeated only in the " + (reader.isRepeated() ? "reader" : "writer"),
                     "FIELD_NUMERIC_LABEL_CHANGED");
         }
+    }
+
+    /** An imported message may move to another package, because a record does not contain the name. */
+    private static String localName(FieldDescriptor field) {
+        Descriptor type = field.getMessageType();
+        String prefix = type.getFile().getPackage();
+        return type.getFullName().substring(prefix.isEmpty() ? 0 : prefix.length() + 1);
+    }
+
+    /** Confluent's registry lets a numeric field become repeated only if it had no label. */
+    private static boolean hasLabel(FieldDescriptor field) {
+        boolean proto2 = Set.of("", "proto2").contains(field.getFile().toProto().getSyntax());
+        return field.toProto().getProto3Optional() || (proto2 && field.getContainingOneof() == null);
     }
 
     /** Returns one type of the group whose members can read each other. */
@@ -150,9 +165,8 @@ final class ProtobufCompatibility {
                         "FIELD_MOVED_TO_EXISTING_ONEOF");
             }
         }
-        Set<FieldDescriptor> retained = new HashSet<>(written);
         for (FieldDescriptor field : writer.getFields()) {
-            if (!retained.contains(field)) {
+            if (reader.getContainingType().findFieldByNumber(field.getNumber()) == null) {
                 report(field, "the reader's oneof " + reader.getName() + " lacks this field", "ONEOF_FIELD_REMOVED");
             }
         }

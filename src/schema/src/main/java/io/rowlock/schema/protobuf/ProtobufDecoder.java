@@ -11,6 +11,7 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import com.google.protobuf.WrappersProto;
+import io.rowlock.schema.common.Limits;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -26,14 +27,46 @@ import java.util.Map;
  */
 final class ProtobufDecoder {
 
+    /** Estimates of the memory of a value, and of the lists that hold a field's values or a group's fields. */
+    private static final int VALUE_BYTES = 32;
+
+    private static final int FIELD_BYTES = 256;
+
     private final JsonGenerator json;
+
+    /** The memory of the current message and of those around it. */
+    private long held;
 
     ProtobufDecoder(JsonGenerator json) {
         this.json = json;
     }
 
+    /** Returns the memory that a message takes once it is split, and fails if the bytes are no sequence of fields. */
+    static long weigh(ByteString message) throws IOException {
+        CodedInputStream input = message.newCodedInput();
+        long bytes = 0;
+        int previous = 0;
+        for (int tag = input.readTag(); tag != 0; previous = tag, tag = input.readTag()) {
+            int wireType = WireFormat.getTagWireType(tag);
+            boolean group = wireType == WireFormat.WIRETYPE_START_GROUP;
+            bytes += tag == previous && !group ? VALUE_BYTES : FIELD_BYTES;
+            if (!group && wireType != WireFormat.WIRETYPE_END_GROUP) {
+                input.skipField(tag);
+            }
+        }
+        return bytes;
+    }
+
+    private void hold(long bytes) throws IOException {
+        held += bytes;
+        if (held > Limits.DECODING_BYTES) {
+            throw new IOException("Its fields take more than " + Limits.DECODING_BYTES + " bytes of memory.");
+        }
+    }
+
     /** Splits a message into its fields without copying them. */
-    static UnknownFieldSet split(ByteString message) throws IOException {
+    private UnknownFieldSet split(ByteString message) throws IOException {
+        hold(weigh(message));
         CodedInputStream input = message.newCodedInput();
         input.enableAliasing(true);
         UnknownFieldSet fields = UnknownFieldSet.parseFrom(input);
@@ -41,7 +74,13 @@ final class ProtobufDecoder {
         return fields;
     }
 
-    void message(Descriptor type, UnknownFieldSet fields) throws IOException {
+    void message(Descriptor type, ByteString message) throws IOException {
+        long outer = held;
+        message(type, split(message));
+        held = outer;
+    }
+
+    private void message(Descriptor type, UnknownFieldSet fields) throws IOException {
         if (type.equals(Timestamp.getDescriptor())) {
             timestamp(type, fields);
         } else if (type.getFile().equals(WrappersProto.getDescriptor())
@@ -85,9 +124,11 @@ final class ProtobufDecoder {
             FieldDescriptor key = field.getMessageType().findFieldByNumber(1);
             json.writeStartObject();
             for (Object raw : values(field, fields)) {
+                long outer = held;
                 UnknownFieldSet entry = split((ByteString) raw);
                 json.writeFieldName(scalar(key, single(key, entry)));
                 field(field.getMessageType().findFieldByNumber(2), entry);
+                held = outer;
             }
             json.writeEndObject();
         } else if (field.isRepeated()) {
@@ -103,8 +144,13 @@ final class ProtobufDecoder {
 
     private void value(FieldDescriptor field, Object raw) throws IOException {
         switch (field.getJavaType()) {
-            case MESSAGE ->
-                message(field.getMessageType(), raw instanceof UnknownFieldSet group ? group : split((ByteString) raw));
+            case MESSAGE -> {
+                if (raw instanceof UnknownFieldSet group) {
+                    message(field.getMessageType(), group);
+                } else {
+                    message(field.getMessageType(), (ByteString) raw);
+                }
+            }
             case BYTE_STRING -> json.writeBinary(((ByteString) raw).toByteArray());
             case FLOAT -> json.writeNumber(Float.intBitsToFloat((Integer) raw));
             case DOUBLE -> json.writeNumber(Double.longBitsToDouble((Long) raw));
@@ -144,10 +190,13 @@ final class ProtobufDecoder {
     }
 
     /** Returns the last value of a field, the merged parts of a message, or zero. */
-    private static Object single(FieldDescriptor field, UnknownFieldSet fields) throws IOException {
+    private Object single(FieldDescriptor field, UnknownFieldSet fields) throws IOException {
         List<?> values = values(field, fields);
         if (field.getType() == FieldDescriptor.Type.MESSAGE) {
-            return ByteString.copyFrom(fields.getField(field.getNumber()).getLengthDelimitedList());
+            ByteString merged =
+                    ByteString.copyFrom(fields.getField(field.getNumber()).getLengthDelimitedList());
+            hold(values.size() > 1 ? merged.size() : 0);
+            return merged;
         }
         if (!values.isEmpty()) {
             return values.get(values.size() - 1);
@@ -159,7 +208,7 @@ final class ProtobufDecoder {
         };
     }
 
-    private static List<?> values(FieldDescriptor field, UnknownFieldSet fields) throws IOException {
+    private List<?> values(FieldDescriptor field, UnknownFieldSet fields) throws IOException {
         UnknownFieldSet.Field raw = fields.getField(field.getNumber());
         int wireType = field.getLiteType().getWireType();
         List<Object> values = new ArrayList<>(
@@ -182,6 +231,7 @@ final class ProtobufDecoder {
         }
         for (ByteString run : packed) {
             for (CodedInputStream input = run.newCodedInput(); !input.isAtEnd(); ) {
+                hold(VALUE_BYTES);
                 switch (wireType) {
                     case WireFormat.WIRETYPE_FIXED32 -> values.add(input.readFixed32());
                     case WireFormat.WIRETYPE_FIXED64 -> values.add(input.readFixed64());

@@ -1,6 +1,7 @@
 package io.rowlock.schema.protobuf;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
@@ -8,31 +9,39 @@ import io.rowlock.schema.common.AbstractSchema;
 import io.rowlock.schema.common.Budget;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A Protobuf file. Each import names a direct or indirect reference, or one of the {@link BuiltInFiles}. */
 public final class ProtobufSchema extends AbstractSchema {
-
-    private final FileDescriptor file;
+    private final ProtoFile file;
     private final Map<String, FileDescriptor> importable;
 
     private ProtobufSchema(
-            FileDescriptor file, Map<String, FileDescriptor> importable, Map<String, ParsedSchema> references) {
-        super(SchemaType.PROTOBUF, ProtoPrinter.canonical(file), references);
+            ProtoFile file, Map<String, FileDescriptor> importable, Map<String, ParsedSchema> references) {
+        super(SchemaType.PROTOBUF, ProtoPrinter.canonical(file), file.elements(), references);
         this.file = file;
         this.importable = importable;
     }
 
-    /** Accepts .proto text, or a FileDescriptorProto in base64. */
-    public static ParsedSchema parse(String text, Map<String, ParsedSchema> references) {
+    /**
+     * Accepts .proto text, or a FileDescriptorProto in base64.
+     *
+     * @param normalizing whether the client normalizes
+     */
+    public static ParsedSchema parse(String text, Map<String, ParsedSchema> references, boolean normalizing) {
         Map<String, FileDescriptor> importable = new LinkedHashMap<>();
         references.values().forEach(reference -> importable.putAll(((ProtobufSchema) reference).importable));
-        references.forEach((name, reference) -> importable.put(name, ((ProtobufSchema) reference).file));
+        references.forEach((name, reference) -> importable.put(name, ((ProtobufSchema) reference).file.descriptor()));
         Linker linker = new Linker(importable);
-        FileDescriptor file =
-                SerializedForm.matches(text) ? linker.link(SerializedForm.read(text)) : ProtoReader.read(text, linker);
-        return new ProtobufSchema(file, importable, references);
+        if (SerializedForm.matches(text)) {
+            return new ProtobufSchema(SerializedForm.read(text, linker, normalizing), importable, references);
+        }
+        ProtoFile file = ProtoReader.read(text, linker);
+        return new ProtobufSchema(normalizing ? file.withoutEntries() : file, importable, references);
     }
 
     @Override
@@ -41,18 +50,33 @@ public final class ProtobufSchema extends AbstractSchema {
     }
 
     @Override
+    public String comparable(boolean normalize) {
+        return ProtoPrinter.comparable(file, normalize);
+    }
+
+    @Override
+    public Optional<String> messageIndexes() {
+        List<Descriptor> entries = file.leadingEntries();
+        return entries.stream().allMatch(file::counts)
+                ? Optional.of(entries.stream()
+                        .map(entry -> entry.getFullName() + "=" + entry.getIndex())
+                        .collect(Collectors.joining(",")))
+                : Optional.empty();
+    }
+
+    @Override
     public String formatted(String format) {
-        return format.equalsIgnoreCase("serialized") ? SerializedForm.write(file) : canonical();
+        return format.equalsIgnoreCase("serialized") ? SerializedForm.write(file.descriptor()) : canonical();
     }
 
     @Override
     protected Stream<String> compare(ParsedSchema writer, Budget budget) {
-        return ProtobufCompatibility.check(file, ((ProtobufSchema) writer).file, budget);
+        return ProtobufCompatibility.check(file.descriptor(), ((ProtobufSchema) writer).file.descriptor(), budget);
     }
 
     @Override
     protected void decode(byte[] payload, JsonGenerator json) throws IOException {
         IndexedMessage message = IndexedMessage.read(file, payload);
-        new ProtobufDecoder(json).message(message.type(), message.fields());
+        new ProtobufDecoder(json).message(message.type(), message.bytes());
     }
 }

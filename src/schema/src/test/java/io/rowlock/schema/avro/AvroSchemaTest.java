@@ -13,6 +13,7 @@ import io.rowlock.schema.InvalidSchemaException;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.UndecodableRecordException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,26 @@ class AvroSchemaTest {
 
     private static String record(String name, String fields) {
         return "{'type':'record','name':'" + name + "','fields':[" + fields + "]}";
+    }
+
+    @Test
+    void checksNamesButNotNamespaces() {
+        String envelope = """
+                {'type':'record','name':'Envelope','namespace':'shop-db.public.1orders','fields':[
+                 {'name':'next','type':['null','shop-db.public.1orders.Envelope']},
+                 {'name':'op','type':{'type':'enum','name':'Op','symbols':['C']}}]}""";
+        ParsedSchema schema = parse(AVRO, envelope);
+
+        assertThat(schema.normalized()).contains("shop-db.public.1orders");
+        assertThat(schema.toJson(hex("00 00"))).isEqualTo(quoted("{'next':null,'op':'C'}"));
+        assertThat(parse(AVRO, "['shop-db.public.1orders.Op']", Map.of("envelope", schema))
+                        .formatted("resolved"))
+                .contains("symbols");
+        for (String name : List.of("'Op'", "'op'", "'C'")) {
+            assertThatThrownBy(() -> parse(AVRO, envelope.replace(name, "'a-b'")))
+                    .isInstanceOf(InvalidSchemaException.class)
+                    .hasMessageContaining("a-b");
+        }
     }
 
     @Test

@@ -21,9 +21,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonSchemaTest {
 
@@ -41,10 +43,10 @@ class JsonSchemaTest {
             {'properties':{'a':{'items':{'minLength':-1}}}}                     | #/properties/a/items/minLength
             {'properties':{'a':'string'}}                                       | #/properties/a
             {'required':true}                                                   | #/required
-            {'anyOf':[]}                                                        | #/anyOf
+            {'anyOf':[{},1]}                                                    | #/anyOf/1
             {'exclusiveMinimum':true,'minimum':1}                               | #/exclusiveMinimum
             {'$schema':'https://json-schema.org/draft/2020-12/schema','items':[{}]} | #/items
-            {'$schema':'https://json-schema.org/draft/2019-09/schema','$defs':{'a':{'type':1}}} | #/$defs/a/type
+            {'$schema':'https://json-schema.org/draft/2019-09/schema','$defs':{'a':{'type':1}},'$ref':'#/$defs/a'} | #/$defs/a/type
             {'not':{'$ref':'#/definitions/a'}}                                  | #/not: $ref '#/definitions/a' points to nothing
             {'$ref':'#/x','x':{'type':'text'}}                                  | #/x/type
             {'$ref':'other.json#/a'}                                            | a reference named 'other.json'
@@ -54,6 +56,54 @@ class JsonSchemaTest {
         assertThatThrownBy(() -> parse(JSON, text))
                 .isInstanceOf(InvalidSchemaException.class)
                 .hasMessageContaining(quoted(message));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'examples':{'a':1}}",
+                "{'title':1,'description':null,'$comment':[],'readOnly':'yes','format':{}}",
+                "{'definitions':{'a':{'$ref':'#/definitions/gone'},'b':{'$ref':'gone.json'},'c':{'type':'text'},'d':'note'}}",
+                "{'oneOf':[],'anyOf':[],'allOf':[],'items':[]}",
+                "{'type':['string','string']}",
+                "{'$schema':'http://json-schema.org/draft-04/schema#','dependencies':{'a':[]}}",
+                "{'$schema':'https://json-schema.org/draft/2020-12/schema','$id':'#/properties/a'}",
+                "{'properties':{'schema':{'$ref':'http://json-schema.org/draft-07/schema#'}}}"
+            })
+    void acceptsWhatRegistriesHold(String text) {
+        ParsedSchema schema = parse(JSON, text);
+
+        assertThat(schema.canonical()).isEqualTo(quoted(text));
+        assertVerdict(parse(JSON, text), schema, null);
+    }
+
+    @Test
+    void anEmptyChoiceAcceptsNothing() {
+        assertVerdict(parse(JSON, "{'oneOf':[]}"), parse(JSON, "{'type':'string'}"), null);
+        assertThat(parse(JSON, "{'oneOf':[]}").incompatibilitiesWith(parse(JSON, "{'type':'string'}")))
+                .isNotEmpty();
+    }
+
+    @Test
+    void aDefectInAReferenceCountsOnceItIsUsed() {
+        Map<String, ParsedSchema> references = Map.of("a.json", parse(JSON, "{'definitions':{'b':{'type':'text'}}}"));
+
+        assertThat(parse(JSON, "{'$ref':'a.json'}", references).canonical()).contains("a.json");
+        assertThatThrownBy(() -> parse(JSON, "{'$ref':'a.json#/definitions/b'}", references))
+                .hasMessageContaining("a.json#/definitions/b/type");
+    }
+
+    /** RE2/J hangs on the first pattern, and overflows the stack on the second. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"(?i)[\\\\x{80}-\\\\x{ffff}]", "(?i)[\u0080-\uffff]", "(a?b?c?d?e?f?g?h?i?j?k?l?m?n?o?p?){1000}"
+            })
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPatternBeyondTheLimitsProvesNothing(String pattern) {
+        assertVerdict(
+                parse(JSON, "{'patternProperties':{'" + pattern + "':{'type':'string'}}}"),
+                parse(JSON, "{'properties':{'é':{'type':'string'}}}"),
+                "PROPERTY_ADDED_TO_OPEN");
     }
 
     /** In each row the reference leads to a schema of integers. */

@@ -31,6 +31,9 @@ class ProtobufCompatibilityTest {
             oneof o { int32 a = 1; }                 | oneof o { int32 a = 1; int32 b = 2; }    |
             oneof o { int32 a = 1; int32 b = 2; }    | oneof q { int32 a = 1; int32 b = 2; }    |
             oneof o { int32 a = 1; int32 b = 2; }    | int32 a = 1; int32 b = 2;                |
+            oneof o { int32 a = 1; int32 b = 2; }    | oneof o { int32 a = 1; } int32 b = 2;    |
+            int32 a = 1;                             | repeated int32 a = 1;                    |
+            optional int32 a = 1;                    | repeated int32 a = 1;                    | FIELD_NUMERIC_LABEL_CHANGED
             int32 a = 1;                             | string a = 1;                            | p.M.a = 1: the reader
             int32 a = 1;                             | sint32 a = 1;                            | FIELD_SCALAR_KIND_CHANGED
             fixed32 a = 1;                           | fixed64 a = 1;                           | FIELD_SCALAR_KIND_CHANGED
@@ -72,11 +75,22 @@ class ProtobufCompatibilityTest {
         assertVerdict(orderWithPrice("int32"), orderWithPrice("double"), "Price.cents = 1");
     }
 
+    @Test
+    void anImportedMessageMayMoveToAnotherPackage() {
+        assertVerdict(orderWithPrice("v1", "int32"), orderWithPrice("v2", "int32"), null);
+        assertVerdict(orderWithPrice("v1", "int32"), orderWithPrice("v2", "double"), "v2.Price.cents = 1");
+    }
+
     private static ParsedSchema orderWithPrice(String type) {
-        ParsedSchema price = parse(PROTOBUF, "message Price { optional " + type + " cents = 1; }");
+        return orderWithPrice("v1", type);
+    }
+
+    private static ParsedSchema orderWithPrice(String inPackage, String type) {
+        ParsedSchema price =
+                parse(PROTOBUF, "package " + inPackage + "; message Price { optional " + type + " cents = 1; }");
         return parse(
                 PROTOBUF,
-                "import 'price.proto'; message Order { optional Price price = 1; }",
+                "import 'price.proto'; message Order { optional " + inPackage + ".Price price = 1; }",
                 Map.of("price.proto", price));
     }
 }

@@ -12,6 +12,7 @@ import com.google.protobuf.BytesValue;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.UndecodableRecordException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,7 +64,7 @@ class ProtobufDecoderTest {
             optional string a = 1;                    | 00 0affffffff0f 61         | negative size
             optional string a = 1;                    | 00 0801                    | M.a is not encoded as string
             optional string a = 1;                    | 02 0a                      | no message with index 5
-            optional string a = 1;                    | feffffff0f 00 00           | no message with index 0
+            optional string a = 1;                    | feffffff0f 00 00           | 2147483647 message indexes
             optional string a = 1;                    | 01                         | -1 message indexes
             optional string a = 1;                    | 00 0c                      | end-group tag
             optional google.protobuf.Timestamp a = 1; | 00 0a0a 08ffffffffffffffff7f | out of range
@@ -72,6 +73,24 @@ class ProtobufDecoderTest {
         assertThatThrownBy(() -> message(body).toJson(hex(payload)))
                 .isInstanceOf(UndecodableRecordException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void limitsTheMemoryOfTheFields() {
+        ParsedSchema schema = message("repeated int32 a = 1;");
+
+        assertThat(schema.toJson(hex("00" + "0801".repeat(100_000)))).hasSizeGreaterThan(200_000);
+        assertThatThrownBy(() -> schema.toJson(hex("00" + "1314".repeat(100_000))))
+                .isInstanceOf(UndecodableRecordException.class)
+                .hasMessageContaining("bytes of memory");
+    }
+
+    @Test
+    void readsTheMessagesOfAFileThatOnlyPassesOnAnImport() {
+        ParsedSchema wrapper =
+                parse(PROTOBUF, "import public 'm.proto';", Map.of("m.proto", message("optional int32 a = 1;")));
+
+        assertThat(wrapper.toJson(hex("00 0805"))).isEqualTo(quoted("{'a':5}"));
     }
 
     @Test

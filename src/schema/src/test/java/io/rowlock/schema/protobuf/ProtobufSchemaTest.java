@@ -51,8 +51,8 @@ class ProtobufSchemaTest {
         ParsedSchema text = exactly(resource(name + ".proto"));
         ParsedSchema compiled = exactly(resource(name + ".base64"));
 
-        assertThat(text.normalized()).isEqualTo(compiled.normalized());
-        assertThat(exactly(text.formatted("serialized")).canonical()).isEqualTo(compiled.canonical());
+        assertThat(text.comparable(true)).isEqualTo(compiled.comparable(true));
+        assertThat(exactly(text.formatted("serialized")).comparable(false)).isEqualTo(compiled.comparable(false));
         for (String stored : List.of(text.canonical(), compiled.canonical(), text.normalized())) {
             assertThat(exactly(stored).canonical()).isEqualTo(stored);
             assertThat(exactly(stored).incompatibilitiesWith(text)).isEmpty();
@@ -60,8 +60,8 @@ class ProtobufSchemaTest {
     }
 
     @Test
-    void everyFormRetainsTheMessageIndexesOfProtoc() throws IOException {
-        ParsedSchema schema = exactly(resource("everything.proto"));
+    void everyFormOfADescriptorKeepsTheMessageIndexesOfProtoc() throws IOException {
+        ParsedSchema schema = exactly(resource("everything.base64"));
         for (ParsedSchema form : List.of(schema, exactly(schema.normalized()))) {
             assertThat(descriptor(form.formatted("serialized"))
                             .getMessageType(0)
@@ -145,6 +145,35 @@ class ProtobufSchemaTest {
                 .containsExactly("all.proto");
     }
 
+    /** In each row, protoc accepts the text. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            import 'validate/validate.proto'; message A { optional int32 a = 1 [(validate.rules).int32.gt = 0]; } | [(validate.rules).int32.gt = 0]
+            import public 'other.proto';                                        | import public 'other.proto';
+            import 'confluent/type/variant.proto'; message A { optional confluent.type.Variant a = 1; } | confluent.type.Variant a = 1;
+            import 'confluent/meta.proto'; option (confluent.file_meta) = { rules { name: 'r' } };      | {rules: {name: 'r'}}
+            message A { optional . p . A a = 1; } package p;                    | optional .p.A a = 1;
+            message A { optional group G = 1 [deprecated = true] { message B {} oneof o { B b = 2; } } } | group G = 1 [deprecated = true] {
+            message A { extensions 1 to 9; } extend A { optional group G = 1 {} } | optional group G = 1 {
+            message A { extensions 1 to 9 [verification = UNVERIFIED]; ; }      | extensions 1 to 9;
+            message A { option message_set_wire_format = true; extensions 4 to max; } | extensions 4 to 2147483646;
+            option java_package = 'a' /* and */ 'b';                            | java_package = 'ab'
+            option java_package = '\\ud83d\\ude00\\x41\\?';                         | java_package = '😀A?'
+            message A { optional float a = 1 [default = .5e-1]; }               | [default = 0.05]
+            message A { optional double a = 1 [default = -0x10]; }              | [default = -16.0]
+            enum E { reserved -5 to -3; A = -0x80000000; }                      | A = -2147483648;
+            message map {} message A { optional map message = 1; }              | optional map message = 1;
+            option (a) = { b < c: 1; c: 2 > [x.com/p.T] {} };                   | {b: {c: [1, 2]}, [x.com/p.T]: {}}
+            edition = '2023'; message A { reserved old; A a = 1 [features.message_encoding = DELIMITED]; } | A a = 1 [features = {message_encoding: DELIMITED}];
+            edition = '2024'; import option 'o.proto'; local message A { export enum E { E_A = 0; } }     | export enum E {
+            """)
+    void acceptsWhatProtocAccepts(String text, String printed) {
+        ParsedSchema schema = parse(PROTOBUF, text);
+
+        assertThat(schema.canonical()).contains(quoted(printed));
+        assertThat(exactly(schema.formatted("serialized")).normalized()).isEqualTo(schema.normalized());
+    }
+
     @Test
     void readsAnExplicitMapEntryAsAMap() {
         assertThat(parse(PROTOBUF, """
@@ -164,12 +193,15 @@ class ProtobufSchemaTest {
             message A { reserved 1 to 3; optional int32 a = 3; }    | reserved
             message A { map<double, int32> a = 1; }                 | A key is
             message A { option deprecated = 'yes'; }                | A.deprecated has a wrong value
-            import 'pom.xml';                                       | import 'pom.xml' is unknown
-            edition = '2023';                                       | edition
-            message A {} /* open                                    | comment in line 1
-            option a = 'open;                                       | string in line 1
+            import 'pom.xml'; message A { optional B b = 1; }       | imports [pom.xml] are unknown
+            edition = '2099';                                       | edition '2099' is unknown
+            message A { repeated map<int32, A> a = 1; }             | A map cannot have a label
+            syntax = 'proto3'; message A { required int32 a = 1; }  | only proto2 has required
+            message A { optional int32 a = 4294967296; }            | 32-bit integer
+            message A {} /* open                                    | column 14: The comment is not closed
+            option a = 'open;                                       | column 12: The string is not closed
             garbage                                                 | neither .proto text nor
-            YghlZGl0aW9ucw==                                        | editions are not supported
+            YghlZGl0aW9ucw==                                        | edition 'editions' is unknown
             """)
     void rejectsAnInvalidSchema(String text, String message) {
         assertThatThrownBy(() -> parse(PROTOBUF, text))

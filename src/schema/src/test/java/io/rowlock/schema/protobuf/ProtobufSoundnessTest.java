@@ -73,7 +73,10 @@ class ProtobufSoundnessTest {
     }
 
     private static Descriptor firstMessage(String text) {
-        return ProtoReader.read(text, new Linker(Map.of())).getMessageTypes().get(0);
+        return ProtoReader.read(text, new Linker(Map.of()))
+                .descriptor()
+                .getMessageTypes()
+                .get(0);
     }
 
     /** Returns the value 1 in the field's type. */
