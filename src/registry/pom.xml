@@ -23,10 +23,19 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-schema</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
     <!-- For its JSON types. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-testkit</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>

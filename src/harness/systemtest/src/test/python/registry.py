@@ -10,7 +10,7 @@ import sys
 import time
 
 from confluent_kafka import Consumer, Producer, TopicPartition
-from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryClient
+from confluent_kafka.schema_registry import Schema, SchemaReference, SchemaRegistryClient, header_schema_id_serializer
 from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer
 from confluent_kafka.schema_registry.error import SchemaRegistryError
 from confluent_kafka.schema_registry.json_schema import JSONDeserializer, JSONSerializer
@@ -65,6 +65,12 @@ def avro():
     order = {"price": {"cents": 250}}
     value = AvroSerializer(writer, avro_record("Order", price, references=references))(order, context)
     assert AvroDeserializer(reader)(through_topic(value), context) == order
+
+    with_headers = SerializationContext(topic, MessageField.VALUE, [])
+    conf = {"schema.id.serializer": header_schema_id_serializer}
+    bare = AvroSerializer(writer, avro_record("Order", price, references=references), conf=conf)(order, with_headers)
+    assert bare == value[5:]
+    assert AvroDeserializer(SchemaRegistryClient({"url": read_url}))(bare, with_headers) == order
 
     required = avro_record("Order", price, {"name": "note", "type": "string"}, references=references)
     optional = avro_record("Order", price, {"name": "note", "type": "string", "default": ""}, references=references)

@@ -14,6 +14,8 @@ import io.rowlock.registry.store.Refresher;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.RegistryReplica;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -28,6 +30,9 @@ public final class SchemaRegistry implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(SchemaRegistry.class.getName());
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
+    /** A longer schema can take seconds and tens of megabytes, so one is parsed at a time, beside the shorter ones. */
+    private static final int LARGE_BODY_BYTES = 64 << 10;
+
     private final RegistryReplica replica;
     private final Refresher refresher;
     private final Clock clock;
@@ -37,6 +42,7 @@ public final class SchemaRegistry implements AutoCloseable {
     // Separate pools, so that neither a slow check nor a blocked write delays a consumer's read.
     private final WorkerPool readers = pool("read", 2);
     private final WorkerPool checkers = pool("check", 2);
+    private final WorkerPool largeChecker = pool("check-large", 1);
     private final WorkerPool writer = pool("write", 1);
 
     public SchemaRegistry(RegistryReplica replica, Clock clock, Scheduler scheduler) {
@@ -78,19 +84,37 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /** Like {@link #read}, for a query that parses a submitted schema. */
-    public <T> CompletionStage<T> check(Function<RegistryImage, T> query) {
-        return refresher.requestForReader().thenApplyAsync(refreshed -> query.apply(image()), checkers);
+    public <T> CompletionStage<T> check(int bodyBytes, Function<RegistryImage, T> query) {
+        return refresher
+                .requestForReader()
+                .thenApplyAsync(
+                        refreshed -> query.apply(image()), bodyBytes > LARGE_BODY_BYTES ? largeChecker : checkers);
     }
 
     /** Like {@link #read}, for a query about an id. An id's schema never changes, so a known one needs no refresh. */
     public <T> CompletionStage<T> readSchema(int id, RegistryAccess access, Function<RegistryImage, T> query) {
-        return CompletableFuture.supplyAsync(() -> new Queries(image(), access).mayReadSchema(id), readers)
+        return readSchema(id, image -> image.schema(id) == null ? List.of() : List.of(id), access, query);
+    }
+
+    /** Likewise for a GUID. */
+    public <T> CompletionStage<T> readSchema(UUID guid, RegistryAccess access, Function<RegistryImage, T> query) {
+        return readSchema(guid, image -> image.idsOf(guid), access, query);
+    }
+
+    private <T> CompletionStage<T> readSchema(
+            Object name,
+            Function<RegistryImage, List<Integer>> ids,
+            RegistryAccess access,
+            Function<RegistryImage, T> query) {
+        return CompletableFuture.supplyAsync(
+                        () -> ids.apply(image()).stream().anyMatch(new Queries(image(), access)::mayReadSchema),
+                        readers)
                 .thenCompose(known -> known ? CompletableFuture.completedFuture(true) : refresher.requestForReader())
                 .thenApplyAsync(
                         confirmed -> {
                             // A consumer may skip a record after a 404, so the absence of an id must be certain.
-                            if (!confirmed && image().schema(id) == null) {
-                                throw RegistryError.STORE_UNAVAILABLE.exception("This node does not know schema " + id
+                            if (!confirmed && ids.apply(image()).isEmpty()) {
+                                throw RegistryError.STORE_UNAVAILABLE.exception("This node does not know schema " + name
                                         + ", and the registry's database is unavailable. Try again later.");
                             }
                             return query.apply(image());
@@ -106,8 +130,8 @@ public final class SchemaRegistry implements AutoCloseable {
     }
 
     /** Like {@link #write}, but a rule that changes nothing also succeeds on the last known image, as producers need. */
-    public <T> CompletionStage<T> register(Function<RegistryImage, Decision<T>> rule) {
-        return check(image -> decide(rule, image)).thenCompose(committed -> committed);
+    public <T> CompletionStage<T> register(int bodyBytes, Function<RegistryImage, Decision<T>> rule) {
+        return check(bodyBytes, image -> decide(rule, image)).thenCompose(committed -> committed);
     }
 
     private <T> CompletableFuture<T> decide(Function<RegistryImage, Decision<T>> rule, RegistryImage image) {

@@ -71,6 +71,33 @@ class AccessTest {
     }
 
     @Test
+    void aGuidIsReadableLikeItsId() {
+        String order = node.json("GET /schemas/ids/3", "").getString("guid");
+        String secret = node.json("GET /schemas/ids/4", "").getString("guid");
+        grant("READ orders");
+
+        assertThat(node.ok("GET /schemas/guids/" + order)).contains("Order");
+        node.fails(40301, "GET /schemas/guids/" + secret);
+        node.fails(40301, "GET /schemas/guids/" + secret + "/ids");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POST /subjects/s",
+        "POST /subjects/s/versions",
+        "POST /compatibility/subjects/s/versions",
+        "POST /compatibility/subjects/s/versions/1",
+        "PUT /config",
+        "PUT /config/s",
+        "PUT /mode",
+        "PUT /mode/s"
+    })
+    void theRightIsCheckedBeforeTheBodyIsParsed(String request) {
+        grant();
+        node.fails(40301, request, "not JSON");
+    }
+
+    @Test
     void aReferenceGivesItsAuthorNoNewRight() {
         grant("READ mine", "REGISTER mine");
         node.fails(40301, "POST /subjects/mine/versions", referring("Mine", "Secret", "secret", 1));

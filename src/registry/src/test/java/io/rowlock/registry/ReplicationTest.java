@@ -238,7 +238,7 @@ class ReplicationTest {
         RegistryImage image = first.replica
                 .image()
                 .with(IntStream.rangeClosed(3, 250)
-                        .mapToObj(id -> new SchemaEntry(id, "purged", null, id))
+                        .mapToObj(id -> new SchemaEntry(id, "purged", null, null, id))
                         .toList());
         RegistryFile file = RegistryFile.in(new RealDisk(), directory);
         file.write(image);

@@ -4,13 +4,22 @@ import static io.rowlock.registry.TestNode.avro;
 import static io.rowlock.registry.TestNode.referring;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.rowlock.registry.rest.RestResponse;
+import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.store.RegistryEntry;
+import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.RegistryReplica;
+import io.rowlock.registry.store.SchemaDefinition;
 import io.rowlock.registry.store.SchemaEntry;
+import io.rowlock.registry.store.SchemaReference;
 import io.rowlock.registry.store.VersionEntry;
+import io.rowlock.schema.SchemaType;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -58,6 +67,85 @@ class ResourceLimitsTest {
                 .contains("limit=8.");
         assertThat(node.ok("GET /schemas?subjectPrefix=small&format=resolved&offset=10"))
                 .hasSizeGreaterThan(1_000_000);
+    }
+
+    @Test
+    void largeSchemasDoNotDelaySmallOnes() {
+        CompletableFuture<Boolean> parsed = new CompletableFuture<>();
+        node.access = new RegistryAccess() {
+            @Override
+            public boolean mayRead(String subject) {
+                return true;
+            }
+
+            @Override
+            public void require(Right right, String subject) {
+                parsed.join();
+            }
+        };
+        List<CompletableFuture<RestResponse>> large = IntStream.range(0, 3)
+                .mapToObj(i -> node.send("POST /subjects/large" + i + "/versions", documented("L", "x".repeat(65_536))))
+                .toList();
+        node.access = RegistryAccess.UNRESTRICTED;
+
+        try {
+            assertThat(node.send("POST /subjects/small/versions", avro("Small")))
+                    .succeedsWithin(Duration.ofSeconds(100))
+                    .returns(200, RestResponse::status);
+        } finally {
+            parsed.complete(true);
+        }
+        assertThat(large).allMatch(response -> response.join().status() == 200);
+    }
+
+    @Test
+    void aBodyIsLimitedByItsTokens() {
+        IntFunction<String> withTokens =
+                count -> "{'schema':'{}','schemaType':'JSON','ts':[" + "0,".repeat(count - 10) + "0]}";
+
+        assertThat(node.ok("POST /subjects/s/versions", withTokens.apply(10_000)))
+                .contains("'id':1");
+        assertThat(node.fails(400, "POST /subjects/s/versions", withTokens.apply(10_001)))
+                .contains("more than 10000 JSON tokens");
+    }
+
+    @Test
+    void referencesAreLimitedByTheirElements() {
+        for (String subject : List.of("a", "b")) {
+            node.register(
+                    subject,
+                    TestNode.schema("JSON", "{'title':'" + subject + "','examples':[" + "0,".repeat(100_000) + "0]}"));
+        }
+        SchemaReference a = new SchemaReference("a", "a", 1);
+        JsonObject referring = TestNode.schema("JSON", "{}");
+
+        assertThat(node.register("s", referring.put("references", SchemaReference.toJson(List.of(a)))))
+                .isEqualTo(3);
+        referring.put("references", SchemaReference.toJson(List.of(a, new SchemaReference("b", "b", 1))));
+        assertThat(node.fails(42201, "POST /subjects/t/versions", referring)).contains("at most 200000");
+    }
+
+    /** Allocation shows a copy or a scan of all entries, and does not depend on the machine's speed. */
+    @Test
+    void aChangeDoesNotCopyTheOtherEntries() {
+        int id = node.register("s", avro("R"));
+        fill(20_000, number -> live("filling" + number, 1, id));
+        RegistryReplica other = new RegistryReplica(store, node.clock, RegistryImage.EMPTY, image -> {});
+        other.refresh();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+
+        long least = Long.MAX_VALUE;
+        for (int number = 1; number <= 3; number++) {
+            SchemaEntry schema =
+                    SchemaEntry.of(id + number, new SchemaDefinition(SchemaType.JSON, "[" + number + "]", List.of()));
+            long before = threads.getCurrentThreadAllocatedBytes();
+            assertThat(node.replica.commit(node.replica.image(), List.of(schema, live("t", number, schema.id()))))
+                    .isTrue();
+            other.refresh();
+            assertThat(other.image().uses(schema.id())).hasSize(1);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        assertThat(least).isLessThan(100_000);
     }
 
     @Test
@@ -114,7 +202,7 @@ class ResourceLimitsTest {
 
     @Test
     void tooManyTombstonesBlockOnlyAdditions() {
-        fill(249_999, id -> new SchemaEntry(id, "purged", null, 0));
+        fill(249_999, id -> new SchemaEntry(id, "purged", null, null, 0));
         node.register("s", avro("R"));
         node.register("t", avro("R"));
         node.ok("DELETE /subjects/s");

@@ -36,7 +36,7 @@ class RestApiTest {
 
         assertThat(node.ok("GET /subjects/s/versions")).isEqualTo("[1,2]");
         assertThat(node.ok("GET /subjects/s/versions/latest"))
-                .startsWith("{'subject':'s','version':2,'id':2,'schema':")
+                .startsWith("{'subject':'s','version':2,'id':2,'guid':")
                 .isEqualTo(node.ok("GET /subjects/:.:s/versions/-1"));
         assertThat(node.ok("POST /subjects/s", avro("R", "a:int"))).isEqualTo(node.ok("GET /subjects/s/versions/1"));
         assertThat(node.ok("GET /schemas/ids/2/schema"))
@@ -111,7 +111,7 @@ class RestApiTest {
         node.register("s", first);
 
         node.fails(40403, "POST /subjects/s", second);
-        assertThat(node.ok("POST /subjects/s?normalize=true", second)).contains("'id':1,'schemaType':'JSON'");
+        assertThat(node.ok("POST /subjects/s?normalize=true", second)).contains("'id':1,", "'schemaType':'JSON'");
         node.ok("PUT /config", "{'normalize':true}");
         assertThat(node.register("s", second)).isEqualTo(1);
     }

@@ -30,7 +30,7 @@ final class TestNode implements AutoCloseable {
 
     private final AtomicLong skippedNanos = new AtomicLong();
 
-    private final Clock clock = new Clock() {
+    final Clock clock = new Clock() {
         @Override
         public long wallMillis() {
             return MILLIS.incrementAndGet();
@@ -50,7 +50,7 @@ final class TestNode implements AutoCloseable {
 
     private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
     private final SystemScheduler scheduler = new SystemScheduler("test-scheduler", uncaught::add);
-    private final SchemaRegistry registry;
+    final SchemaRegistry registry;
 
     TestNode(RegistryStore store) {
         this(store, RegistryImage.EMPTY);
@@ -60,7 +60,7 @@ final class TestNode implements AutoCloseable {
         replica = new RegistryReplica(store, clock, remembered, image -> {});
         replica.refresh();
         registry = new SchemaRegistry(replica, clock, scheduler);
-        api = new RestApi(registry);
+        api = new RestApi(registry, () -> "the-cluster");
     }
 
     /** A request's body with an Avro record. Each field is a name and its type, such as {@code "a:int"}. */
@@ -72,6 +72,10 @@ final class TestNode implements AutoCloseable {
         JsonObject record =
                 new JsonObject().put("type", "record").put("name", name).put("fields", array);
         return new JsonObject().put("schema", record.encode());
+    }
+
+    static JsonObject schema(String type, String text) {
+        return new JsonObject().put("schemaType", type).put("schema", text.replace('\'', '"'));
     }
 
     /** A record whose only field has the type that the subject's version defines. */
@@ -104,8 +108,13 @@ final class TestNode implements AutoCloseable {
     }
 
     int register(String subject, JsonObject schema) {
-        return Integer.parseInt(
-                ok("POST /subjects/" + subject + "/versions", schema).replaceAll("\\D", ""));
+        return json("POST /subjects/" + subject + "/versions", schema).getInteger("id");
+    }
+
+    JsonObject json(String request, Object body) {
+        RestResponse response = send(request, body).join();
+        assertThat(response.status()).as("%s: %s", request, response.body()).isEqualTo(200);
+        return new JsonObject(response.body());
     }
 
     String fails(int code, String request) {

@@ -72,7 +72,7 @@ class SchemaRegistryFaultsTest {
     private static void awaitRegistration(RegistryHttp registry, String type, int id) {
         String response = Wait.await("the registry accepts writes")
                 .until(() -> registry.register(type, type), received -> !received.startsWith("5"));
-        assertThat(response).isEqualTo("200 {'id':" + id + "}");
+        assertThat(response).startsWith("200 {'id':" + id + ",");
     }
 
     private static void awaitFile(RowlockProcess node, String content) {
@@ -86,7 +86,7 @@ class SchemaRegistryFaultsTest {
     private static void assertOnlyReadsWork(RegistryHttp registry) {
         assertThat(registry.get("/schemas/ids/1")).startsWith("200").contains("int");
         assertThat(registry.get("/subjects/int/versions")).isEqualTo("200 [1]");
-        assertThat(registry.register("int", "int")).isEqualTo("200 {'id':1}");
+        assertThat(registry.register("int", "int")).startsWith("200 {'id':1,");
         assertThat(registry.get("/schemas/ids/99")).startsWith("500 {'error_code':50001");
         assertThat(registry.send("PUT", "/config", "{'compatibility':'FULL'}"))
                 .matches("500 \\{'error_code':5000[12].*database.*");

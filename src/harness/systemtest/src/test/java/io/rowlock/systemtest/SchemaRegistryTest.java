@@ -90,6 +90,13 @@ class SchemaRegistryTest {
     }
 
     @Test
+    void theMetadataNamesTheCluster() {
+        assertThat(first.get("/v1/metadata/id"))
+                .containsPattern("'kafka-cluster':'[\\w-]{22}'")
+                .isEqualTo(second.get("/v1/metadata/id"));
+    }
+
+    @Test
     void concurrentRegistrationsOnTwoNodesReceiveDistinctIds() {
         List<String> responses = IntStream.range(0, 20)
                 .mapToObj(i -> CompletableFuture.supplyAsync(

@@ -37,8 +37,8 @@ class SecuredRegistryTest {
             RegistryHttp alice = new RegistryHttp(cluster.node(1), "alice:secret");
             alice.awaitServing();
 
-            assertThat(root.register("salaries-value", "long")).isEqualTo("200 {'id':1}");
-            assertThat(alice.register("orders-value", "int")).isEqualTo("200 {'id':2}");
+            assertThat(root.register("salaries-value", "long")).startsWith("200 {'id':1,");
+            assertThat(alice.register("orders-value", "int")).startsWith("200 {'id':2,");
             assertThat(alice.get("/subjects")).isEqualTo("200 ['orders-value']");
             assertThat(alice.get("/schemas/ids/2")).startsWith("200");
             assertThat(List.of(

@@ -54,6 +54,12 @@ public class NodeRegistry {
         return running().registry();
     }
 
+    /** Returns null until the registry has reached PostgreSQL. */
+    @Nullable
+    String clusterId() {
+        return running().store().clusterId();
+    }
+
     private Running running() {
         return Objects.requireNonNull(running, "the schema registry has not started");
     }

@@ -62,6 +62,12 @@ final class PostgresRegistryStore implements RegistryStore, AutoCloseable {
                 "schema-registry-store", 1, 1, ATTEMPTS, () -> dataSource.flush(AgroalDataSource.FlushMode.IDLE));
     }
 
+    /** Returns null before the first read. */
+    @Nullable
+    String clusterId() {
+        return clusterId;
+    }
+
     @Override
     public Delta readAfter(long revision) {
         return call(() -> {

@@ -37,7 +37,7 @@ class RegistryFeature implements HttpFeature {
 
     @Override
     public Router createRouter(Vertx vertx) {
-        RestApi api = new RestApi(node.registry());
+        RestApi api = new RestApi(node.registry(), node::clusterId);
         Router router = Router.router(vertx);
         router.route().handler(context -> serve(api, context));
         return router;

@@ -11,6 +11,8 @@ import jakarta.persistence.EnumType;
 import jakarta.persistence.Enumerated;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The row of a {@link SchemaEntry}. */
@@ -34,6 +36,9 @@ public class SchemaEntity extends EntryEntity {
     @Column(name = "schema_references")
     public @Nullable String references;
 
+    @Column(name = "imported_guid")
+    public @Nullable String importedGuid;
+
     static SchemaEntity of(SchemaEntry entry) {
         SchemaEntity row = new SchemaEntity();
         SchemaDefinition definition = entry.definition();
@@ -44,6 +49,7 @@ public class SchemaEntity extends EntryEntity {
         row.references = definition == null
                 ? null
                 : SchemaReference.toJson(definition.references()).encode();
+        row.importedGuid = Objects.toString(entry.importedGuid(), null);
         return row;
     }
 
@@ -52,6 +58,7 @@ public class SchemaEntity extends EntryEntity {
         SchemaDefinition definition = type == null || text == null || references == null
                 ? null
                 : new SchemaDefinition(type, text, SchemaReference.fromJson(new JsonArray(references)));
-        return new SchemaEntry(id, fingerprint, definition, stamp);
+        return new SchemaEntry(
+                id, fingerprint, definition, importedGuid == null ? null : UUID.fromString(importedGuid), stamp);
     }
 }

@@ -25,6 +25,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -42,6 +43,7 @@ class PostgresRegistryStoreTest {
                     7,
                     new SchemaDefinition(
                             SchemaType.PROTOBUF, "// größe", List.of(new SchemaReference("a.proto", "a", 2))))
+            .withImportedGuid(new UUID(1, 2))
             .stamped(1);
     private static final VersionEntry VERSION = new VersionEntry("s", 3, 7, VersionEntry.State.LIVE, 2);
     private static final SettingsEntry SETTINGS = new SettingsEntry("", CompatibilityLevel.FULL, true, Mode.IMPORT, 3);

@@ -1,15 +1,21 @@
 package io.rowlock.registry.rest;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.rowlock.registry.rules.RegistryError;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A JSON object of a request, with typed access to its fields. */
@@ -21,6 +27,12 @@ record Body(JsonObject json) {
             "application/json",
             "application/octet-stream");
 
+    /** A schema with the most references has 1,600. */
+    private static final int TOKENS = 10_000;
+
+    private static final JsonFactory TOKENIZER =
+            JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+
     static Body of(RestRequest request) {
         String type = Objects.requireNonNullElse(request.contentType(), RestResponse.CONTENT_TYPE);
         if (!MEDIA_TYPES.contains(type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT))) {
@@ -28,13 +40,26 @@ record Body(JsonObject json) {
                     "The Content-Type " + type + " is not supported. Send " + RestResponse.CONTENT_TYPE + ".");
         }
         try {
+            requireFewTokens(request.body());
             if (Json.decodeValue(request.body()) instanceof JsonObject json) {
                 return new Body(json);
             }
             throw RegistryError.BAD_REQUEST.exception("The body must be a JSON object.");
-        } catch (DecodeException e) {
+        } catch (DecodeException | IOException e) {
             String cause = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw RegistryError.BAD_REQUEST.exception("The body is not valid JSON. " + cause);
+        }
+    }
+
+    /** A tree takes up to 40 times the memory of its text. */
+    private static void requireFewTokens(Buffer body) throws IOException {
+        try (JsonParser parser = TOKENIZER.createParser(body.getBytes())) {
+            for (int count = 1; parser.nextToken() != null; count++) {
+                if (count > TOKENS) {
+                    throw RegistryError.BAD_REQUEST.exception("The body has more than " + TOKENS
+                            + " JSON tokens. Send the schema as a string, and omit other large fields.");
+                }
+            }
         }
     }
 
@@ -69,6 +94,13 @@ record Body(JsonObject json) {
 
     Optional<Integer> number(String field) {
         return get(field, Integer.class, "a 32-bit integer");
+    }
+
+    Optional<UUID> guid(String field) {
+        return text(field)
+                .map(text -> Call.guid(text)
+                        .orElseThrow(() ->
+                                RegistryError.BAD_REQUEST.exception("The field '" + field + "' must be a UUID.")));
     }
 
     /** Reads the name of one of the constants, in any case. */

@@ -5,6 +5,7 @@ import io.rowlock.registry.rules.Limits;
 import io.rowlock.registry.rules.Queries;
 import io.rowlock.registry.rules.Queries.Filter;
 import io.rowlock.registry.rules.RegistryAccess;
+import io.rowlock.registry.rules.RegistryAccess.Right;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SettingsEntry;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ final class Call {
 
     /** Parameters whose effect the registry lacks, by their names in {@link #parameters}. */
     private static final List<String> UNSUPPORTED = List.of("findtags", "ruletype", "resourcetype");
+
+    private static final Pattern GUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private static final int PAGE_CHARS = 8 << 20;
 
@@ -117,6 +121,15 @@ final class Call {
         return integer(id).orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + id + " not found."));
     }
 
+    UUID guid() {
+        String guid = variables.getOrDefault("guid", "");
+        return guid(guid).orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + guid + " not found."));
+    }
+
+    static Optional<UUID> guid(String text) {
+        return Optional.of(text).filter(GUID.asMatchPredicate()).map(UUID::fromString);
+    }
+
     int version() {
         String version = variables.getOrDefault("version", "");
         return version.equalsIgnoreCase("latest")
@@ -186,8 +199,13 @@ final class Call {
                         RegistryError.BAD_REQUEST.exception(parameter + " must be an integer, not '" + value + "'."));
     }
 
-    /** Parses the body. Do not call this on an event loop. */
-    Body body() {
+    int bodyBytes() {
+        return request.body().length();
+    }
+
+    /** Parses the body, if the sender has the right. Do not call this on an event loop. */
+    Body body(Right right, String subject) {
+        access.require(right, subject);
         return Body.of(request);
     }
 }

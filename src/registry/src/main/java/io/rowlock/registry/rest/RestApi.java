@@ -15,7 +15,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Serves Confluent's REST API. Thread-safe and non-blocking, so an event loop may call it. */
 public final class RestApi {
@@ -37,14 +39,33 @@ public final class RestApi {
     private final Semaphore otherBudget = new Semaphore(BUDGET_BYTES);
     private final Semaphore responseBudget = new Semaphore(RESPONSE_BUDGET_BYTES);
 
+    /** For a registry that belongs to no cluster. */
     public RestApi(SchemaRegistry registry) {
+        this(registry, () -> "");
+    }
+
+    /** @param clusterId must not block. It returns null while the id is unknown */
+    public RestApi(SchemaRegistry registry, Supplier<@Nullable String> clusterId) {
         this.registry = registry;
         SchemaJson json = new SchemaJson(registry.parser());
         routes.add("GET", "/", call -> CompletableFuture.completedFuture(new JsonObject()));
         routes.add("GET", "/contexts", call -> CompletableFuture.completedFuture(List.of(".")));
+        routes.add("GET", "/v1/metadata/id", call -> registry.read(image -> metadata(clusterId.get())));
         new SchemaRoutes(registry, json).addTo(routes);
         new SubjectRoutes(registry, json).addTo(routes);
         new SettingsRoutes(registry).addTo(routes);
+    }
+
+    private static JsonObject metadata(@Nullable String clusterId) {
+        if (clusterId == null) {
+            throw RegistryError.STORE_UNAVAILABLE.exception(
+                    "This node has not read the cluster's id, and the registry's database is unavailable. Try again later.");
+        }
+        JsonObject clusters =
+                new JsonObject().put("kafka-cluster", clusterId).put("schema-registry-cluster", "schema-registry");
+        return new JsonObject()
+                .put("scope", new JsonObject().put("path", List.of()).put("clusters", clusters))
+                .put("id", "");
     }
 
     /**

@@ -62,7 +62,7 @@ final class Routes {
         // Serializers probe for associations, and continue after a 404.
         throw RegistryError.NO_SUCH_ROUTE.exception(
                 "The registry has no resource " + request.path()
-                        + ". Contexts, GUIDs, metadata, tags, rule sets, associations, exporters and encryption keys are not supported.");
+                        + ". Contexts, metadata, tags, rule sets, associations, exporters and encryption keys are not supported.");
     }
 
     /** A plus sign in a path is not a space. */

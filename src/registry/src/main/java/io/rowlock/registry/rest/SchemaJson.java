@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Schemas in requests and responses. */
 final class SchemaJson {
 
-    /** An exported version can be posted as it is. Its subject, guid and timestamp describe the source, not the schema. */
+    /** An exported version can be posted as it is. Its subject and timestamp describe the source, not the schema. */
     private static final Set<String> FIELDS =
             Set.of("schema", "schemaType", "references", "id", "version", "subject", "guid", "ts");
 
@@ -71,9 +71,10 @@ final class SchemaJson {
                 : parser.parse(image, id).formatted(format);
     }
 
-    /** Omits the type of an Avro schema and empty references, because older clients reject these fields. */
+    /** Omits the type of an Avro schema and empty references, which are the defaults. */
     JsonObject write(Call call, RegistryImage image, int id, JsonObject json) {
         SchemaDefinition definition = Objects.requireNonNull(image.definition(id));
+        json.put("guid", Objects.requireNonNull(image.schema(id)).guid().toString());
         if (definition.type() != SchemaType.AVRO) {
             json.put("schemaType", definition.type().name());
         }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 record SchemaRoutes(SchemaRegistry registry, SchemaJson json) {
 
     void addTo(Routes routes) {
+        addGuids(routes);
         routes.add("GET", "/schemas", call -> registry.read(image -> list(call, image)));
         routes.add(
                 "GET",
@@ -40,6 +41,26 @@ record SchemaRoutes(SchemaRegistry registry, SchemaJson json) {
                 "GET",
                 "/schemas/ids/:id/versions",
                 call -> registry.read(image -> call.page(uses(call, image).map(SchemaJson::name))));
+    }
+
+    private void addGuids(Routes routes) {
+        routes.add(
+                "GET",
+                "/schemas/guids/:guid",
+                call -> registry.readSchema(
+                        call.guid(),
+                        call.access(),
+                        image -> json.write(
+                                call,
+                                image,
+                                call.queries(image).ids(call.guid()).get(0),
+                                new JsonObject())));
+        routes.add(
+                "GET",
+                "/schemas/guids/:guid/ids",
+                call -> registry.read(image -> call.page(
+                        call.queries(image).ids(call.guid()).stream(),
+                        id -> new JsonObject().put("context", ".").put("id", id))));
     }
 
     private CompletionStage<?> byId(Call call, Function<RegistryImage, ?> response) {

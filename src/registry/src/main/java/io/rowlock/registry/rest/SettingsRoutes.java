@@ -2,11 +2,13 @@ package io.rowlock.registry.rest;
 
 import io.rowlock.registry.SchemaRegistry;
 import io.rowlock.registry.rules.Decision;
+import io.rowlock.registry.rules.RegistryAccess.Right;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.rules.Settings;
 import io.rowlock.registry.store.CompatibilityLevel;
 import io.rowlock.registry.store.Mode;
 import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.SettingsEntry;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +48,7 @@ record SettingsRoutes(SchemaRegistry registry) {
 
     /** The response repeats the values that were set. */
     private static Decision<JsonObject> setConfig(Call call, RegistryImage image) {
-        Body body = call.body();
+        Body body = call.body(Right.CONFIGURE, call.subject());
         body.allowOnly(Set.of("compatibility", "normalize"));
         Optional<CompatibilityLevel> level =
                 body.constant("compatibility", CompatibilityLevel.values(), RegistryError.INVALID_COMPATIBILITY_LEVEL);
@@ -63,7 +65,7 @@ record SettingsRoutes(SchemaRegistry registry) {
     }
 
     private static Decision<JsonObject> setMode(Call call, RegistryImage image) {
-        Body body = call.body();
+        Body body = call.body(Right.ADMINISTER, SettingsEntry.GLOBAL);
         body.allowOnly(Set.of("mode"));
         Mode mode = body.constant("mode", Mode.values(), RegistryError.INVALID_MODE)
                 .orElseThrow(() -> RegistryError.INVALID_MODE.exception("Set the field 'mode'."));

@@ -4,7 +4,9 @@ import io.rowlock.registry.SchemaRegistry;
 import io.rowlock.registry.rules.Decision;
 import io.rowlock.registry.rules.Deletions;
 import io.rowlock.registry.rules.Registrations;
+import io.rowlock.registry.rules.RegistryAccess.Right;
 import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.SchemaEntry;
 import io.rowlock.registry.store.VersionEntry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -24,9 +26,14 @@ record SubjectRoutes(SchemaRegistry registry, SchemaJson json) {
         routes.add(
                 "POST",
                 SUBJECT,
-                call -> registry.check(image -> json.write(
-                        call, image, submitted(call, call.body(), image).lookUp(call.filter()))));
-        routes.add("POST", VERSIONS, call -> registry.register(image -> register(call, image)));
+                call -> registry.check(
+                        call.bodyBytes(),
+                        image -> json.write(
+                                call,
+                                image,
+                                submitted(call, call.body(Right.READ, call.subject()), image)
+                                        .lookUp(call.filter()))));
+        routes.add("POST", VERSIONS, call -> registry.register(call.bodyBytes(), image -> register(call, image)));
         routes.add(
                 "DELETE",
                 SUBJECT,
@@ -85,10 +92,16 @@ record SubjectRoutes(SchemaRegistry registry, SchemaJson json) {
     }
 
     private Decision<JsonObject> register(Call call, RegistryImage image) {
-        Body body = call.body();
+        Body body = call.body(Right.REGISTER, call.subject());
         return submitted(call, body, image)
-                .register(given(body, "id"), given(body, "version"))
-                .map(id -> new JsonObject().put("id", id));
+                .register(given(body, "id"), given(body, "version"), body.guid("guid"))
+                .map(registered -> {
+                    SchemaEntry schema = registered.schema();
+                    JsonObject response = new JsonObject().put("id", schema.id());
+                    return registered.recounts()
+                            ? json.write(call, image, schema.id(), response)
+                            : response.put("guid", schema.guid().toString());
+                });
     }
 
     /** Clients send 0 or -1 for a value that the registry is to choose. */
@@ -97,8 +110,8 @@ record SubjectRoutes(SchemaRegistry registry, SchemaJson json) {
     }
 
     private CompletionStage<JsonObject> check(Call call, Function<Registrations, List<String>> check) {
-        return registry.check(image -> {
-            List<String> problems = check.apply(submitted(call, call.body(), image));
+        return registry.check(call.bodyBytes(), image -> {
+            List<String> problems = check.apply(submitted(call, call.body(Right.READ, call.subject()), image));
             JsonObject result = new JsonObject().put("is_compatible", problems.isEmpty());
             return call.flag("verbose") ? result.put("messages", new JsonArray(problems)) : result;
         });

@@ -16,6 +16,9 @@ public final class Limits {
     /** The schemas that one schema refers to, directly or indirectly. */
     public static final int REFERENCES = 200;
 
+    /** The JSON values or Protobuf tokens of those schemas. */
+    static final int REFERENCED_ELEMENTS = 200_000;
+
     static final int TOTAL_SCHEMA_CHARS = 32 << 20;
 
     /** The entries that are not tombstones. */
@@ -28,7 +31,9 @@ public final class Limits {
 
     /** Rejects changes that would grow the registry beyond its bounds. */
     static List<RegistryEntry> requireRoom(RegistryImage image, List<RegistryEntry> changes) {
-        long chars = changes.stream().mapToLong(RegistryImage::chars).sum();
+        long chars = changes.stream()
+                .mapToLong(entry -> RegistryImage.chars(entry) - RegistryImage.chars(image.counterpart(entry)))
+                .sum();
         if (chars > 0 && image.schemaChars() + chars > TOTAL_SCHEMA_CHARS) {
             throw RegistryError.OPERATION_NOT_PERMITTED.exception("The registry is full: its schemas may have "
                     + TOTAL_SCHEMA_CHARS + " characters in total. Permanently delete subjects that are not in use.");

@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /** Reads an image with a sender's rights. A right is checked first, so that an error does not reveal whether a subject exists. */
@@ -62,18 +63,22 @@ public record Queries(RegistryImage image, RegistryAccess access) {
 
     /** Finds versions without a check of rights. */
     List<VersionEntry> existingVersions(String subject, Filter filter) {
-        List<VersionEntry> versions =
-                image.versions(subject).stream().filter(filter::admits).toList();
-        if (versions.isEmpty()) {
-            throw RegistryError.SUBJECT_NOT_FOUND.exception("Subject '" + subject + "' not found.");
-        }
-        return versions;
+        latest(subject, filter);
+        return image.versions(subject).stream().filter(filter::admits).toList();
+    }
+
+    /** Fails if the subject has no such version. Checks no right. */
+    VersionEntry latest(String subject, Filter filter) {
+        return image.latestFirst(subject)
+                .filter(filter::admits)
+                .findFirst()
+                .orElseThrow(() -> RegistryError.SUBJECT_NOT_FOUND.exception("Subject '" + subject + "' not found."));
     }
 
     /** Finds a version without a check of rights. */
     VersionEntry existingVersion(String subject, int number, Filter filter) {
-        List<VersionEntry> versions = existingVersions(subject, filter);
-        VersionEntry version = number == LATEST ? versions.get(versions.size() - 1) : image.version(subject, number);
+        VersionEntry latest = latest(subject, filter);
+        VersionEntry version = number == LATEST ? latest : image.version(subject, number);
         if (version == null || !filter.admits(version)) {
             throw RegistryError.VERSION_NOT_FOUND.exception("Version " + number + " not found.");
         }
@@ -86,10 +91,27 @@ public record Queries(RegistryImage image, RegistryAccess access) {
             throw RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + id + " not found.");
         }
         if (!mayReadSchema(id)) {
-            throw RegistryError.FORBIDDEN.exception(
-                    "Reading schema " + id + " needs Describe on the topic of one of its subjects.");
+            throw unreadable(id);
         }
         return definition;
+    }
+
+    /** The readable ids that have a GUID, in ascending order. The list is not empty. */
+    public List<Integer> ids(UUID guid) {
+        List<Integer> ids = image.idsOf(guid);
+        if (ids.isEmpty()) {
+            throw RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + guid + " not found.");
+        }
+        List<Integer> readable = ids.stream().filter(this::mayReadSchema).toList();
+        if (readable.isEmpty()) {
+            throw unreadable(guid);
+        }
+        return readable;
+    }
+
+    private static RegistryException unreadable(Object schema) {
+        return RegistryError.FORBIDDEN.exception(
+                "Reading schema " + schema + " needs Describe on the topic of one of its subjects.");
     }
 
     /** Whether the schema exists and the sender may read it. */

@@ -10,17 +10,16 @@ import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.Schemas;
 import java.util.ArrayDeque;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Parses schemas with their references, and caches the stored ones. Thread-safe. */
@@ -31,94 +30,139 @@ public final class SchemaParser {
     /** Added to each schema's size, so that the cache holds at most 1,024 small schemas. */
     private static final int OVERHEAD_CHARS = 4 << 10;
 
+    /** A short text with many elements takes the memory of an ordinary text with this many characters for each. */
+    private static final int CHARS_PER_ELEMENT = 16;
+
     /** An id alone is no key, because it can be purged and imported again with other references. */
     private record Key(int id, long stamp) {}
 
-    /** @param chars includes the references, which the parsed schema retains */
-    private record Cached(ParsedSchema schema, long chars) {}
+    /**
+     * @param schema null if the text is invalid, which the cache remembers too
+     * @param chars includes the references, which the parsed schema retains
+     */
+    private record Cached(@Nullable ParsedSchema schema, String failure, long chars) {
+        ParsedSchema get() {
+            if (schema == null) {
+                throw RegistryError.INVALID_SCHEMA.exception(failure);
+            }
+            return schema;
+        }
+    }
 
     // Guarded by this. Ordered by last use.
     private final Map<Key, Cached> cache = new LinkedHashMap<>(16, 0.75f, true);
     private long cachedChars;
 
-    /** The fingerprints of normalized forms. Each one lives as long as an image has its entry. */
-    private final Map<SchemaEntry, String> normalized = Collections.synchronizedMap(new WeakHashMap<>());
+    /** Each signature lives as long as an image has its entry. */
+    private final Map<SchemaEntry, Signature> signatures = Collections.synchronizedMap(new WeakHashMap<>());
 
-    /** @throws RegistryException if the schema is invalid, or a reference is missing */
-    ParsedSchema parse(RegistryImage image, SchemaDefinition definition) {
-        return parse(image, definition, new HashMap<>(), 0).schema();
+    private final Map<SchemaEntry, Signature> normalizedSignatures = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /**
+     * Parses a submitted schema.
+     *
+     * @param normalizing whether the client itself normalizes
+     * @throws RegistryException if the schema is invalid, or a reference is missing
+     */
+    ParsedSchema parse(RegistryImage image, SchemaDefinition definition, boolean normalizing) {
+        return new Resolution(image)
+                .parse(
+                        definition,
+                        references -> Schemas.parse(definition.type(), definition.text(), references, normalizing),
+                        0)
+                .get();
     }
 
-    /** Parses a stored schema. */
+    /**
+     * Parses a stored schema.
+     *
+     * @throws RegistryException if the schema is invalid, as an imported one may be
+     */
     public ParsedSchema parse(RegistryImage image, int id) {
-        return parse(image, id, new HashMap<>(), 0).schema();
+        return new Resolution(image).parse(id, 0);
     }
 
-    static SchemaDefinition normalize(ParsedSchema schema, List<SchemaReference> references) {
-        return new SchemaDefinition(
-                schema.type(),
-                schema.normalized(),
-                references.stream()
-                        .sorted(Comparator.comparing(SchemaReference::name))
-                        .toList());
+    /** Whether {@link #signature} has a cached result. */
+    boolean hasSignature(SchemaEntry entry, boolean normalize) {
+        return (normalize ? normalizedSignatures : signatures).containsKey(entry);
     }
 
-    /** Whether {@link #normalizedFingerprint} has a cached result. */
-    boolean hasNormalized(RegistryImage image, int id) {
-        return normalized.containsKey(Objects.requireNonNull(image.schema(id)));
-    }
-
-    /** Returns the fingerprint of a stored schema's normalized form. */
-    String normalizedFingerprint(RegistryImage image, int id) {
-        SchemaEntry entry = Objects.requireNonNull(image.schema(id));
-        String fingerprint = normalized.get(entry);
-        if (fingerprint == null) {
+    Signature signature(RegistryImage image, SchemaEntry entry, boolean normalize) {
+        Map<SchemaEntry, Signature> known = normalize ? normalizedSignatures : signatures;
+        Signature signature = known.get(entry);
+        if (signature == null) {
             try {
-                fingerprint = normalize(
-                                parse(image, id),
-                                Objects.requireNonNull(entry.definition()).references())
-                        .fingerprint();
-            } catch (InvalidSchemaException exceedsALimit) {
-                // The schema has no normalized form, so only its own text matches it.
-                fingerprint = entry.fingerprint();
+                signature = Signature.of(parse(image, entry.id()), normalize);
+            } catch (InvalidSchemaException | RegistryException onlyItsOwnTextMatches) {
+                signature = Signature.ofText(Objects.requireNonNull(entry.definition()));
             }
-            normalized.put(entry, fingerprint);
+            known.put(entry, signature);
         }
-        return fingerprint;
+        return signature;
     }
 
-    /** @param resolved the schemas of this call, so that an eviction cannot make it parse a shared reference repeatedly */
-    private Cached parse(RegistryImage image, int id, Map<Integer, Cached> resolved, int depth) {
-        SchemaEntry entry = Objects.requireNonNull(image.schema(id));
-        Key key = new Key(id, entry.stamp());
-        Cached parsed = resolved.containsKey(id) ? resolved.get(id) : cached(key);
-        if (parsed == null) {
-            parsed = parse(image, Objects.requireNonNull(entry.definition()), resolved, depth);
-            remember(key, parsed);
+    /** Parses one schema and its references. */
+    private final class Resolution {
+        private final RegistryImage image;
+
+        /** The schemas so far, so that an eviction cannot cause a shared reference to be parsed repeatedly. */
+        private final Map<Integer, ParsedSchema> resolved = new HashMap<>();
+
+        Resolution(RegistryImage image) {
+            this.image = image;
         }
-        resolved.put(id, parsed);
-        return parsed;
+
+        ParsedSchema parse(int id, int depth) {
+            ParsedSchema schema = resolved.get(id);
+            if (schema == null) {
+                SchemaEntry entry = Objects.requireNonNull(image.schema(id));
+                SchemaDefinition stored = Objects.requireNonNull(entry.definition());
+                Key key = new Key(id, entry.stamp());
+                Cached parsed = cached(key);
+                if (parsed == null) {
+                    parsed = parse(
+                            stored, references -> Schemas.parseStored(stored.type(), stored.text(), references), depth);
+                    remember(key, parsed);
+                }
+                schema = parsed.get();
+                resolved.put(id, schema);
+            }
+            return schema;
+        }
+
+        Cached parse(SchemaDefinition definition, Function<Map<String, ParsedSchema>, ParsedSchema> parser, int depth) {
+            long chars = definition.size();
+            int elements = 0;
+            for (int id : referencedIds(image, definition, depth)) {
+                chars += Objects.requireNonNull(image.definition(id)).size();
+                elements += parse(id, depth + 1).elements();
+                if (elements > Limits.REFERENCED_ELEMENTS) {
+                    throw RegistryError.INVALID_SCHEMA.exception("The references of a schema may have at most "
+                            + Limits.REFERENCED_ELEMENTS + " JSON values or Protobuf tokens together.");
+                }
+            }
+            Map<String, ParsedSchema> references = new LinkedHashMap<>();
+            definition
+                    .references()
+                    .forEach(each -> references.put(
+                            each.name(), parse(target(image, each).schemaId(), depth + 1)));
+            try {
+                ParsedSchema schema = parser.apply(references);
+                long size = Math.max(chars, (long) CHARS_PER_ELEMENT * (elements + schema.elements()));
+                return new Cached(schema, "", OVERHEAD_CHARS + size);
+            } catch (InvalidSchemaException e) {
+                return new Cached(null, "Invalid " + definition.type() + " schema: " + e.getMessage(), OVERHEAD_CHARS);
+            }
+        }
     }
 
-    private Cached parse(RegistryImage image, SchemaDefinition definition, Map<Integer, Cached> resolved, int depth) {
-        long chars = definition.size() + OVERHEAD_CHARS + referencedChars(image, definition, depth);
-        Map<String, ParsedSchema> references = new LinkedHashMap<>();
-        for (SchemaReference reference : definition.references()) {
-            int id = target(image, reference).schemaId();
-            references.put(
-                    reference.name(), parse(image, id, resolved, depth + 1).schema());
-        }
-        try {
-            return new Cached(Schemas.parse(definition.type(), definition.text(), references), chars);
-        } catch (InvalidSchemaException e) {
-            throw RegistryError.INVALID_SCHEMA.exception("Invalid " + definition.type() + " schema: " + e.getMessage());
-        }
-    }
-
-    /** Sums the sizes of all direct and indirect references, and checks their limits. */
-    private static long referencedChars(RegistryImage image, SchemaDefinition definition, int depth) {
+    /**
+     * Checks the limits of all direct and indirect references, and returns their ids. Low ids come first. They rarely refer to
+     * higher ones, so the sum of elements is checked before much more has been parsed.
+     */
+    private static Set<Integer> referencedIds(RegistryImage image, SchemaDefinition definition, int depth) {
         Deque<SchemaReference> open = new ArrayDeque<>(definition.references());
-        Set<Integer> visited = new HashSet<>();
+        Set<Integer> visited = new TreeSet<>();
         long chars = 0;
         while (!open.isEmpty()) {
             VersionEntry target = target(image, open.remove());
@@ -131,7 +175,7 @@ public final class SchemaParser {
                         + " others with " + 2L * Limits.SCHEMA_CHARS + " characters, directly or indirectly.");
             }
         }
-        return chars;
+        return visited;
     }
 
     private static VersionEntry target(RegistryImage image, SchemaReference reference) {
@@ -156,7 +200,9 @@ public final class SchemaParser {
         if (cache.putIfAbsent(key, parsed) == null) {
             cachedChars += parsed.chars();
         }
-        for (Iterator<Cached> oldest = cache.values().iterator(); cachedChars > CACHE_CHARS; oldest.remove()) {
+        for (Iterator<Cached> oldest = cache.values().iterator();
+                cachedChars > CACHE_CHARS && cache.size() > 1;
+                oldest.remove()) {
             cachedChars -= oldest.next().chars();
         }
     }

@@ -32,6 +32,13 @@ record LostEntries(List<RegistryEntry> entries, Set<Integer> reassignedIds, List
                 reassigned.add(mine.id());
             } else if (other == null || other.stamp() < entry.stamp()) {
                 lost.add(entry);
+            } else if (entry instanceof SchemaEntry mine
+                    && other instanceof SchemaEntry theirs
+                    && mine.importedGuid() != null
+                    && theirs.importedGuid() == null
+                    && mine.stamp() == theirs.stamp()) {
+                // A node of a release without GUIDs wrote the entry back first. The later stamp replaces its row.
+                lost.add(mine.stamped(mine.stamp() + 1));
             }
             // All schemas precede the versions, so the reassigned ids are complete here.
             if (entry instanceof VersionEntry mine

@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,9 @@ public record RegistryFile(Disk disk, Path path) {
         JsonObject json = new JsonObject();
         if (entry instanceof SchemaEntry schema) {
             json.put("kind", "schema").put("id", schema.id()).put("fingerprint", schema.fingerprint());
+            if (schema.importedGuid() != null) {
+                json.put("importedGuid", schema.importedGuid().toString());
+            }
             SchemaDefinition definition = schema.definition();
             return definition == null
                     ? json
@@ -83,7 +87,13 @@ public record RegistryFile(Disk disk, Path path) {
     private static RegistryEntry decode(JsonObject json) {
         long stamp = json.getLong("stamp");
         return switch (json.getString("kind")) {
-            case "schema" -> new SchemaEntry(json.getInteger("id"), text(json, "fingerprint"), definition(json), stamp);
+            case "schema" ->
+                new SchemaEntry(
+                        json.getInteger("id"),
+                        text(json, "fingerprint"),
+                        definition(json),
+                        constant(UUID::fromString, json.getString("importedGuid")),
+                        stamp);
             case "version" ->
                 new VersionEntry(
                         text(json, "subject"),

@@ -1,88 +1,102 @@
 package io.rowlock.registry.store;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All entries of the registry at one time. Immutable and thread-safe. Queries leave out permanently deleted versions. */
+/**
+ * All entries of the registry at one time. Immutable and thread-safe. Queries leave out permanently deleted versions. Images
+ * share their unchanged parts, so a change takes logarithmic time.
+ */
 public final class RegistryImage {
 
-    public static final RegistryImage EMPTY = new RegistryImage(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
+    public static final RegistryImage EMPTY = new RegistryImage();
 
-    private record SubjectVersion(String subject, int version) {}
+    private record SubjectVersion(String subject, int version) implements Comparable<SubjectVersion> {
+        @Override
+        public int compareTo(SubjectVersion other) {
+            int order = subject.compareTo(other.subject);
+            return order != 0 ? order : Integer.compare(version, other.version);
+        }
+    }
 
-    private record Indexes(Map<Integer, List<VersionEntry>> uses, Map<SubjectVersion, List<Integer>> referrers) {}
-
-    private final NavigableMap<Integer, SchemaEntry> schemas;
-    private final NavigableMap<String, NavigableMap<Integer, VersionEntry>> subjects;
-    private final NavigableMap<String, SettingsEntry> settings;
-
-    // These five change only while the method with builds the image.
+    // The fields change only while the method with builds the image.
+    private SortedTree<Integer, SchemaEntry> schemas = new SortedTree<>();
+    private SortedTree<String, SortedTree<Integer, VersionEntry>> subjects = new SortedTree<>();
+    private SortedTree<String, SettingsEntry> settings = new SortedTree<>();
+    private Index<Integer, SubjectVersion> uses = new Index<>();
+    private Index<SubjectVersion, Integer> referrers = new Index<>();
+    private Index<String, Integer> idsByFingerprint = new Index<>();
+    private Index<UUID, Integer> idsByGuid = new Index<>();
     private int entryCount;
     private int tombstoneCount;
     private long schemaChars;
     private long checksum;
     private long lastStamp;
 
-    /** Built on first use, so that a series of registrations does not pay for it. */
-    private volatile @Nullable Indexes indexes;
-
-    private RegistryImage(
-            NavigableMap<Integer, SchemaEntry> schemas,
-            NavigableMap<String, NavigableMap<Integer, VersionEntry>> subjects,
-            NavigableMap<String, SettingsEntry> settings) {
-        this.schemas = schemas;
-        this.subjects = subjects;
-        this.settings = settings;
-    }
+    private RegistryImage() {}
 
     /** Returns an image in which these entries replace the ones with the same keys. */
     public RegistryImage with(List<? extends RegistryEntry> changes) {
         if (changes.isEmpty()) {
             return this;
         }
-        RegistryImage next =
-                new RegistryImage(new TreeMap<>(schemas), new TreeMap<>(subjects), new TreeMap<>(settings));
+        RegistryImage next = new RegistryImage();
+        next.schemas = schemas;
+        next.subjects = subjects;
+        next.settings = settings;
+        next.uses = uses;
+        next.referrers = referrers;
+        next.idsByFingerprint = idsByFingerprint;
+        next.idsByGuid = idsByGuid;
         next.entryCount = entryCount;
         next.tombstoneCount = tombstoneCount;
         next.schemaChars = schemaChars;
         next.checksum = checksum;
         next.lastStamp = lastStamp;
-        Set<String> copiedSubjects = new HashSet<>();
-        for (RegistryEntry entry : changes) {
-            RegistryEntry replaced = next.put(entry, copiedSubjects);
-            next.entryCount += replaced == null ? 1 : 0;
-            next.tombstoneCount += (entry.isTombstone() ? 1 : 0) - (replaced != null && replaced.isTombstone() ? 1 : 0);
-            next.schemaChars += chars(entry) - chars(replaced);
-            next.checksum += entry.stamp() - (replaced == null ? 0 : replaced.stamp());
-            next.lastStamp = Math.max(next.lastStamp, entry.stamp());
-        }
+        changes.forEach(next::put);
         return next;
     }
 
-    private @Nullable RegistryEntry put(RegistryEntry entry, Set<String> copiedSubjects) {
+    private void put(RegistryEntry entry) {
+        RegistryEntry replaced = counterpart(entry);
+        if (replaced != null) {
+            account(replaced, false);
+        }
+        account(entry, true);
+        lastStamp = Math.max(lastStamp, entry.stamp());
         if (entry instanceof SchemaEntry schema) {
-            return schemas.put(schema.id(), schema);
+            schemas = schemas.with(schema.id(), schema);
+        } else if (entry instanceof VersionEntry version) {
+            subjects = subjects.with(
+                    version.subject(), entriesOf(version.subject()).with(version.version(), version));
+        } else if (entry instanceof SettingsEntry changed) {
+            settings = settings.with(changed.subject(), changed);
         }
-        if (entry instanceof VersionEntry version) {
-            if (copiedSubjects.add(version.subject())) {
-                subjects.put(version.subject(), new TreeMap<>(entriesOf(version.subject())));
+    }
+
+    /** Adds the entry to the sums and the indexes, or removes it. */
+    private void account(RegistryEntry entry, boolean present) {
+        int sign = present ? 1 : -1;
+        entryCount += sign;
+        tombstoneCount += entry.isTombstone() ? sign : 0;
+        schemaChars += sign * chars(entry);
+        checksum += sign * entry.stamp();
+        if (entry instanceof VersionEntry version && !version.isTombstone()) {
+            uses = uses.with(version.schemaId(), new SubjectVersion(version.subject(), version.version()), present);
+        } else if (entry instanceof SchemaEntry schema && schema.definition() != null) {
+            idsByFingerprint = idsByFingerprint.with(schema.fingerprint(), schema.id(), present);
+            idsByGuid = idsByGuid.with(schema.definition().guid(), schema.id(), present);
+            if (schema.importedGuid() != null) {
+                idsByGuid = idsByGuid.with(schema.importedGuid(), schema.id(), present);
             }
-            return entriesOf(version.subject()).put(version.version(), version);
+            for (SchemaReference target : schema.definition().references()) {
+                referrers =
+                        referrers.with(new SubjectVersion(target.subject(), target.version()), schema.id(), present);
+            }
         }
-        SettingsEntry changed = (SettingsEntry) entry;
-        return settings.put(changed.subject(), changed);
     }
 
     /** The entry's share of {@link #schemaChars}. */
@@ -91,8 +105,8 @@ public final class RegistryImage {
         return definition == null ? 0 : definition.size();
     }
 
-    private NavigableMap<Integer, VersionEntry> entriesOf(String subject) {
-        return subjects.getOrDefault(subject, Collections.emptyNavigableMap());
+    private SortedTree<Integer, VersionEntry> entriesOf(String subject) {
+        return Objects.requireNonNullElseGet(subjects.get(subject), SortedTree::new);
     }
 
     /** Returns this image's entry with the same key, even if it is a tombstone. */
@@ -108,9 +122,7 @@ public final class RegistryImage {
     /** All entries with the tombstones: first the schemas, by descending id. */
     public Stream<RegistryEntry> entries() {
         return Stream.<Stream<? extends RegistryEntry>>of(
-                        schemas.descendingMap().values().stream(),
-                        subjects.values().stream().flatMap(versions -> versions.values().stream()),
-                        settings.values().stream())
+                        schemas.descendingValues(), subjects.values().flatMap(SortedTree::values), settings.values())
                 .flatMap(entries -> entries);
     }
 
@@ -129,33 +141,41 @@ public final class RegistryImage {
         return Objects.requireNonNull(definition(version.schemaId()), "a version has a schema");
     }
 
-    /** The lowest id that has this definition. */
-    public Optional<Integer> idOf(SchemaDefinition definition) {
-        return schemas.values().stream()
-                .filter(schema -> definition.equals(schema.definition()))
-                .map(SchemaEntry::id)
-                .findFirst();
+    /** The ids that have this definition, in ascending order. */
+    public Stream<Integer> idsOf(SchemaDefinition definition) {
+        return idsByFingerprint.get(definition.fingerprint());
+    }
+
+    /** The ids that have this GUID, as an imported one or by their text, in ascending order. */
+    public List<Integer> idsOf(UUID guid) {
+        return idsByGuid.get(guid).toList();
     }
 
     /** The highest id that was ever used, or 0. */
     public int lastId() {
-        return schemas.isEmpty() ? 0 : schemas.lastKey();
+        return schemas.descendingValues().findFirst().map(SchemaEntry::id).orElse(0);
     }
 
     /** The names that start with the prefix, in order. Some may have no versions left. */
     public Stream<String> subjects(String prefix) {
-        return subjects.tailMap(prefix, true).keySet().stream().takeWhile(subject -> subject.startsWith(prefix));
+        return subjects.keysFrom(prefix).takeWhile(subject -> subject.startsWith(prefix));
     }
 
     /** The live and the soft-deleted versions, in ascending order. */
     public List<VersionEntry> versions(String subject) {
-        return entriesOf(subject).values().stream()
+        return entriesOf(subject)
+                .values()
                 .filter(version -> version.state() != VersionEntry.State.PURGED)
                 .toList();
     }
 
+    /** The live and the soft-deleted versions, from the latest one. The stream visits only those that it yields. */
+    public Stream<VersionEntry> latestFirst(String subject) {
+        return entriesOf(subject).descendingValues().filter(version -> !version.isTombstone());
+    }
+
     public List<VersionEntry> liveVersions(String subject) {
-        return entriesOf(subject).values().stream().filter(VersionEntry::isLive).toList();
+        return entriesOf(subject).values().filter(VersionEntry::isLive).toList();
     }
 
     public @Nullable VersionEntry version(String subject, int number) {
@@ -163,48 +183,30 @@ public final class RegistryImage {
         return version == null || version.state() == VersionEntry.State.PURGED ? null : version;
     }
 
+    /** The subject's versions that have this schema, in ascending order. */
+    public Stream<VersionEntry> uses(int schemaId, String subject) {
+        return uses.from(schemaId, new SubjectVersion(subject, 0))
+                .takeWhile(use -> use.subject().equals(subject))
+                .map(use -> Objects.requireNonNull(version(subject, use.version())));
+    }
+
     /** The versions that have this schema. */
     public List<VersionEntry> uses(int schemaId) {
-        return indexes().uses().getOrDefault(schemaId, List.of());
+        return uses.get(schemaId)
+                .map(use -> Objects.requireNonNull(version(use.subject(), use.version())))
+                .toList();
     }
 
     /** The ids of the schemas that refer to this version directly, in ascending order. */
     public List<Integer> referrers(VersionEntry version) {
-        return indexes().referrers().getOrDefault(new SubjectVersion(version.subject(), version.version()), List.of());
-    }
-
-    private Indexes indexes() {
-        Indexes built = indexes;
-        if (built == null) {
-            built = new Indexes(
-                    subjects("")
-                            .flatMap(subject -> versions(subject).stream())
-                            .collect(Collectors.groupingBy(VersionEntry::schemaId)),
-                    findReferrers());
-            indexes = built;
-        }
-        return built;
-    }
-
-    private Map<SubjectVersion, List<Integer>> findReferrers() {
-        Map<SubjectVersion, List<Integer>> referrers = new HashMap<>();
-        for (SchemaEntry schema : schemas.values()) {
-            SchemaDefinition definition = schema.definition();
-            if (definition != null) {
-                definition.references().stream()
-                        .map(reference -> new SubjectVersion(reference.subject(), reference.version()))
-                        .distinct()
-                        .forEach(target -> referrers
-                                .computeIfAbsent(target, absent -> new ArrayList<>())
-                                .add(schema.id()));
-            }
-        }
-        return referrers;
+        return referrers
+                .get(new SubjectVersion(version.subject(), version.version()))
+                .toList();
     }
 
     /** The subject's own settings, without inherited ones. */
     public SettingsEntry settings(String subject) {
-        return settings.getOrDefault(subject, SettingsEntry.unset(subject));
+        return Objects.requireNonNullElseGet(settings.get(subject), () -> SettingsEntry.unset(subject));
     }
 
     /** The number of entries, tombstones included. */

@@ -4,6 +4,7 @@ import io.rowlock.ports.Clock;
 import io.rowlock.registry.store.RegistryStore.Delta;
 import io.rowlock.registry.store.RegistryStore.Head;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -55,12 +56,13 @@ public final class RegistryReplica {
         Delta delta = store.readAfter(head == null ? 0 : head.revision());
         if (!delta.head().equals(head)) {
             RegistryImage next = stored.with(delta.entries());
-            if (next.checksum() != delta.head().checksum()) {
+            boolean continues = next.checksum() == delta.head().checksum();
+            if (!continues) {
                 delta = store.readAfter(0);
                 next = RegistryImage.EMPTY.with(delta.entries());
             }
             head = delta.head();
-            adopt(next);
+            adopt(continues && isCurrent(stored) ? replacedBy(delta.entries()) : image, next);
         }
         List<RegistryEntry> batch = lost.subList(0, Math.min(lost.size(), WRITE_BACK_ENTRIES));
         if (!batch.isEmpty() && write(batch)) {
@@ -69,8 +71,16 @@ public final class RegistryReplica {
         return lost.isEmpty();
     }
 
-    private void adopt(RegistryImage next) {
-        LostEntries found = LostEntries.between(image, next);
+    /** The part of the image that a delta can have lost, if the image equals the store before that delta. */
+    private RegistryImage replacedBy(List<RegistryEntry> changes) {
+        return RegistryImage.EMPTY.with(changes.stream()
+                .map(image::counterpart)
+                .filter(Objects::nonNull)
+                .toList());
+    }
+
+    private void adopt(RegistryImage known, RegistryImage next) {
+        LostEntries found = LostEntries.between(known, next);
         if (lost.isEmpty() && !found.entries().isEmpty()) {
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -1,21 +1,39 @@
 package io.rowlock.registry.store;
 
+import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A schema id and its content.
  *
  * @param definition null after the last version that used it was permanently deleted
+ * @param importedGuid the GUID in the registry that the schema was imported from
  */
 public record SchemaEntry(
-        int id, String fingerprint, @Nullable SchemaDefinition definition, long stamp) implements RegistryEntry {
+        int id,
+        String fingerprint,
+        @Nullable SchemaDefinition definition,
+        @Nullable UUID importedGuid,
+        long stamp) implements RegistryEntry {
 
     public static SchemaEntry of(int id, SchemaDefinition definition) {
-        return new SchemaEntry(id, definition.fingerprint(), definition, 0);
+        return new SchemaEntry(id, definition.fingerprint(), definition, null, 0);
     }
 
     public SchemaEntry purged() {
-        return new SchemaEntry(id, fingerprint, null, 0);
+        return new SchemaEntry(id, fingerprint, null, null, 0);
+    }
+
+    public SchemaEntry withImportedGuid(UUID guid) {
+        return new SchemaEntry(id, fingerprint, definition, guid, stamp);
+    }
+
+    /** The GUID in responses. A permanently deleted schema has none. */
+    public UUID guid() {
+        return importedGuid != null
+                ? importedGuid
+                : Objects.requireNonNull(definition).guid();
     }
 
     @Override
@@ -25,6 +43,6 @@ public record SchemaEntry(
 
     @Override
     public SchemaEntry stamped(long stamp) {
-        return new SchemaEntry(id, fingerprint, definition, stamp);
+        return new SchemaEntry(id, fingerprint, definition, importedGuid, stamp);
     }
 }

@@ -73,14 +73,14 @@ class LiveReloadTest {
                 .untilAsserted(
                         () -> assertThat(System.getProperty("diary.entries")).isEqualTo("first"));
 
-        assertThat(register("first", "int")).isEqualTo("{\"id\":1}");
+        assertThat(register("first", "int")).contains("{\"id\":1,");
 
         APP.modifyResourceFile("application.properties", text -> text.replace("entry=first", "entry=second"));
 
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(
                         () -> assertThat(System.getProperty("diary.entries")).isEqualTo("first,second"));
-        assertThat(register("second", "long")).isEqualTo("{\"id\":2}");
+        assertThat(register("second", "long")).contains("{\"id\":2,");
     }
 
     private static String register(String subject, String avroType) throws Exception {

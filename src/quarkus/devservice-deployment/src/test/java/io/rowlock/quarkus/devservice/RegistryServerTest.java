@@ -35,12 +35,12 @@ class RegistryServerTest {
     @Test
     void schemasSurviveARestartInADataDirectory(@TempDir Path data) throws IOException {
         try (RegistryServer server = new RegistryServer(0, data)) {
-            assertThat(register(server.port(), "a%2Fb", "int")).endsWith("{\"id\":1}");
+            assertThat(register(server.port(), "a%2Fb", "int")).contains("{\"id\":1,");
         }
         try (RegistryServer server = new RegistryServer(0, data)) {
             assertThat(send(server.port(), "GET /registry/subjects", "Host: 127.0.0.1", ""))
                     .endsWith("[\"a/b\"]");
-            assertThat(register(server.port(), "other", "long")).endsWith("{\"id\":2}");
+            assertThat(register(server.port(), "other", "long")).contains("{\"id\":2,");
         }
     }
 

@@ -100,14 +100,14 @@ class SharedBrokerTest {
             assertThat(append(first, "second")).isZero();
             int registryPort = second.registryPort();
             assertThat(RegistryServerTest.register(registryPort, "first", "int"))
-                    .endsWith("{\"id\":1}");
+                    .contains("{\"id\":1,");
 
             first.close();
 
             assertThat(append(second, "second")).isEqualTo(1);
             await().atMost(LIMIT).until(second::isOwner);
             assertThat(RegistryServerTest.register(registryPort, "second", "long"))
-                    .endsWith("{\"id\":2}");
+                    .contains("{\"id\":2,");
         }
         try (Stream<Path> files = Files.list(directory)) {
             assertThat(files).containsExactly(directory.resolve("lock"));
