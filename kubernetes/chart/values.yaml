@@ -11,6 +11,7 @@ nodes: 3
 
 # Settings by their names in docs/reference/configuration.md, such as "rowlock.broker.num.partitions: 6".
 # By default, new topics get a replica on each node, up to 3. From 3 nodes on, min.insync.replicas is 2.
+# Kubernetes reads $$ in these values as one $. Take passwords from a Secret, with env.
 settings: {}
 
 # More variables, volumes and mounts for the nodes, in Kubernetes' syntax. Examples are JDK_JAVA_OPTIONS and a CA certificate.
@@ -141,3 +142,5 @@ monitoring:
   enabled: false
   # kube-prometheus-stack ignores both unless they have the label "release: <its release name>".
   labels: {}
+  # A Secret with the keys username and password, if the setting rowlock.http.metrics-login is true.
+  loginSecret: ""

@@ -17,6 +17,11 @@ spec:
     - port: http
       path: /q/metrics
       interval: 15s
+      {{- with .Values.monitoring.loginSecret }}
+      basicAuth:
+        username: {name: {{ quote . }}, key: username}
+        password: {name: {{ quote . }}, key: password}
+      {{- end }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
