@@ -74,6 +74,15 @@ class RecordsApiTest extends OnOneNode {
     }
 
     @Test
+    void halfOfASurrogatePairIsRejected() {
+        String records = api.topic("halves", 1) + "/records";
+
+        api.expect(400, "POST", records, "{'records':[{'value':'\\ud83d'}]}");
+        api.expect(400, "POST", records, "{'records':[{'headers':[{'name':'\\ude00'}]}]}");
+        assertThat(each(api.get(records), "/offset")).isEmpty();
+    }
+
+    @Test
     void aLargeValueIsTruncatedOnlyInLists() {
         String topic = api.topic("large", 1);
         String value = "€".repeat(10_000);

@@ -54,7 +54,7 @@ class SlowClientsTest {
     void serve() {
         server = fixture.serve(
                 () -> fixture.gateway(1),
-                new HttpSettings(true, false, Set.of(), Set.of(), BODY_LIMIT, SLOTS, Duration.ofHours(1)),
+                new HttpSettings(true, false, Set.of(), Set.of(), BODY_LIMIT, SLOTS, Duration.ofHours(1), false),
                 new EchoFeature("/api/v1", false),
                 new EchoFeature("/", true));
     }

@@ -2,6 +2,7 @@ package io.rowlock.node.api.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.node.http.JsonBody;
 import java.util.ArrayList;
@@ -31,7 +32,20 @@ public final class Fields extends Values {
         if (!root.isObject()) {
             throw Problems.invalid("The body must be a JSON object.");
         }
+        requireUnicode(root, "");
         return new Fields(root, "", known);
+    }
+
+    /** JSON can escape half of a surrogate pair, for which Java would store a question mark. */
+    private static void requireUnicode(JsonNode node, String name) {
+        String text = node.isTextual() ? node.asText() : "";
+        if (Stream.of(name, text).flatMapToInt(String::codePoints).anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+            throw Problems.invalid("A text in the body has half of a surrogate pair. Send binary data as base64.");
+        }
+        node.properties().forEach(field -> requireUnicode(field.getValue(), field.getKey()));
+        if (node.isArray()) {
+            node.forEach(item -> requireUnicode(item, ""));
+        }
     }
 
     @Override
