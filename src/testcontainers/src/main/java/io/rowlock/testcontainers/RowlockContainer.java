@@ -100,7 +100,8 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
      */
     public RowlockContainer withAdministrator(String username, String password) {
         if (username.isEmpty() || username.contains("$") || password.isEmpty() || password.contains("${")) {
-            throw new IllegalArgumentException("The username must not be empty or contain a $, and the password must not be empty or contain ${");
+            throw new IllegalArgumentException(
+                    "The username must not be empty or contain a $, and the password must not be empty or contain ${");
         }
         usesSasl = true;
         addEnv("ROWLOCK_SECURITY_ADMIN_USERNAME", username);

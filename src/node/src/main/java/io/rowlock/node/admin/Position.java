@@ -1,8 +1,5 @@
 package io.rowlock.node.admin;
 
-import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
-import java.util.OptionalLong;
 import io.rowlock.client.TopicPartition;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -11,6 +8,9 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /** A place in every partition: an offset, a distance from the end, or a time. */
 public record Position(Kind kind, long value) {
@@ -98,6 +98,8 @@ public record Position(Kind kind, long value) {
 
     /** Whether this is an offset that no partition has reached. */
     public boolean isBeyond(Collection<Offsets.Range> ranges) {
-        return kind == Kind.OFFSET && asTime(ranges).isEmpty() && ranges.stream().allMatch(range -> range.end() < value);
+        return kind == Kind.OFFSET
+                && asTime(ranges).isEmpty()
+                && ranges.stream().allMatch(range -> range.end() < value);
     }
 }

@@ -11,9 +11,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -72,14 +72,16 @@ final class EscapedSecrets {
             return;
         }
         if (escaped != null && key.equals(Administrator.PASSWORD)) {
-            warnings.accept(key + " is taken as written. If an earlier release created the administrator, its password has"
-                    + " one $ for each $$ and \\$, until you run rowlock user set-password");
+            warnings.accept(
+                    key + " is taken as written. If an earlier release created the administrator, its password has"
+                            + " one $ for each $$ and \\$, until you run rowlock user set-password");
         } else if (escaped == null) {
             warnings.accept(key + " is taken as written, including a ${...} that names no variable");
         } else if (!isAccepted(key, literal)) {
             corrected.put(key, escaped);
-            warnings.accept(key + " is read with $$ and \\$ as one $, because no database or key store accepted it as written:"
-                    + " write $$$$ for two");
+            warnings.accept(
+                    key + " is read with $$ and \\$ as one $, because no database or key store accepted it as written:"
+                            + " write $$$$ for two");
         }
     }
 

@@ -30,9 +30,7 @@ public final class SecretValues implements ConfigSourceInterceptor {
     @Override
     public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
         String key = KnownKeys.withoutProfile(name);
-        if (!appliesTo(key)
-                || !Expressions.isEnabled()
-                || BYPASSED.get()) {
+        if (!appliesTo(key) || !Expressions.isEnabled() || BYPASSED.get()) {
             return context.proceed(name);
         }
         ConfigValue written = Expressions.withoutExpansion(() -> context.proceed(name));
@@ -79,9 +77,10 @@ public final class SecretValues implements ConfigSourceInterceptor {
             next = reference.end();
             if (end >= 0 && (value != null || (hasDefault && depth == 0))) {
                 result.append(text, copied, reference.start())
-                        .append(value != null
-                                ? withReferences(value, lookup, depth + 1)
-                                : withReferences(text.substring(reference.end(), end - 1), lookup, depth));
+                        .append(
+                                value != null
+                                        ? withReferences(value, lookup, depth + 1)
+                                        : withReferences(text.substring(reference.end(), end - 1), lookup, depth));
                 copied = end;
                 next = end;
             }

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class ListenerCertificate {
     private static final System.Logger LOG = System.getLogger(ListenerCertificate.class.getName());
 
-    private record Loaded(String fingerprint, TlsMaterial material, Instant expiry, SslContext server, SslContext client) {}
+    private record Loaded(
+            String fingerprint, TlsMaterial material, Instant expiry, SslContext server, SslContext client) {}
 
     private final String listener;
     private final TlsSettings settings;
@@ -92,8 +93,9 @@ final class ListenerCertificate {
             loggedExpiry = true;
             LOG.log(
                     ERROR,
-                    "The certificate of listener " + listener + " expired at " + loaded.material().expiry()
-                            + ", so new connections fail: replace the files of " + settings.prefix() + ".*");
+                    "The certificate of listener " + listener + " expired at "
+                            + loaded.material().expiry() + ", so new connections fail: replace the files of "
+                            + settings.prefix() + ".*");
         }
     }
 
@@ -104,7 +106,12 @@ final class ListenerCertificate {
             // The JDK's default would accept any publicly issued certificate.
             throw new GeneralSecurityException("client-auth needs a trust-store");
         }
-        Loaded next = new Loaded(fingerprint, material, material.nextExpiry(now()), contexts.server(material), contexts.client(material));
+        Loaded next = new Loaded(
+                fingerprint,
+                material,
+                material.nextExpiry(now()),
+                contexts.server(material),
+                contexts.client(material));
         LOG.log(
                 INFO,
                 "Listener " + listener + " uses the certificate " + material + ", valid until " + material.expiry()

@@ -30,8 +30,7 @@ class DollarSignsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"wq7$$Lm2", "$$$", "a\\$b", "a$b$", "a${b", "a${b}c", "$${b}", "a${x::y}", "${a"})
+    @ValueSource(strings = {"wq7$$Lm2", "$$$", "a\\$b", "a$b$", "a${b", "a${b}c", "$${b}", "a${x::y}", "${a"})
     void aSecretIsTakenAsWritten(String secret) {
         node.environment.put("ROWLOCK_SECURITY_ADMIN_PASSWORD", secret);
         assertThat(password(node.read())).isEqualTo(secret);

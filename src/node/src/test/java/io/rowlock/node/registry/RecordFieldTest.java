@@ -2,10 +2,10 @@ package io.rowlock.node.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordFieldTest {
 
@@ -33,6 +33,7 @@ class RecordFieldTest {
     @ParameterizedTest
     @ValueSource(strings = {"orders-dlq", "dead-letter-topic-orders", "eu.orders"})
     void aCopyHasTheSchemasOfItsSource(String topic) {
-        assertThat(new RecordDecoder.Field(topic, true).mayHave(Stream.of("orders-key"), 8)).isTrue();
+        assertThat(new RecordDecoder.Field(topic, true).mayHave(Stream.of("orders-key"), 8))
+                .isTrue();
     }
 }

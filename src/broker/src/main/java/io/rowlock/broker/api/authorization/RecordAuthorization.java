@@ -13,7 +13,6 @@ import static io.rowlock.broker.security.acl.AclOperation.IDEMPOTENT_WRITE;
 import static io.rowlock.broker.security.acl.AclOperation.READ;
 import static io.rowlock.broker.security.acl.AclOperation.WRITE;
 
-import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.acl.Access;
@@ -44,6 +43,7 @@ import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.TopicProduceResponse;
+import io.rowlock.protocol.record.RecordBatch;
 import java.util.function.Supplier;
 
 /** Authorizes the APIs that write, read and delete records. */
@@ -67,7 +67,9 @@ public final class RecordAuthorization {
                         RecordAuthorization::failed));
         return (context, request, reply, handler) -> {
             String id = request.transactionalId();
-            ErrorCode error = (id == null || !hasTransactionalBatch(request)) ? ErrorCode.NONE : checkTransactionalId(context.access(), WRITE, id);
+            ErrorCode error = (id == null || !hasTransactionalBatch(request))
+                    ? ErrorCode.NONE
+                    : checkTransactionalId(context.access(), WRITE, id);
             if (error == ErrorCode.NONE) {
                 topics.apply(context, request, reply, handler);
             } else {

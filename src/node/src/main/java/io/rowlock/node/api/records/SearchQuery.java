@@ -53,7 +53,8 @@ final class SearchQuery {
             matcher = text -> pattern.isFoundIn(new CancellableText(text, cancelled));
         } else {
             // Neither case alone is unique: sigma has two lower cases, and sharp s has two upper cases.
-            UnaryOperator<String> fold = text -> exactCase ? text : text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);
+            UnaryOperator<String> fold =
+                    text -> exactCase ? text : text.toLowerCase(Locale.ROOT).toUpperCase(Locale.ROOT);
             List<String> wanted = Stream.of(query, Spellings.composed(query))
                     .map(fold)
                     .distinct()

@@ -2,7 +2,6 @@ package io.rowlock.node.api.request;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.node.http.JsonBody;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of a JSON object in a request's body. A null field counts as absent. */
@@ -39,7 +39,9 @@ public final class Fields extends Values {
     /** JSON can escape half of a surrogate pair, for which Java would store a question mark. */
     private static void requireUnicode(JsonNode node, String name) {
         String text = node.isTextual() ? node.asText() : "";
-        if (Stream.of(name, text).flatMapToInt(String::codePoints).anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+        if (Stream.of(name, text)
+                .flatMapToInt(String::codePoints)
+                .anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
             throw Problems.invalid("A text in the body has half of a surrogate pair. Send binary data as base64.");
         }
         node.properties().forEach(field -> requireUnicode(field.getValue(), field.getKey()));

@@ -2,12 +2,12 @@ package io.rowlock.node.cli.records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.client.RecordHeader;
-import java.io.ByteArrayOutputStream;
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RecordHeader;
 import io.rowlock.node.admin.CommandException;
 import io.rowlock.node.cli.terminal.Escapes;
 import io.rowlock.node.cli.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;

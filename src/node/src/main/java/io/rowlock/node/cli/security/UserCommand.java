@@ -2,7 +2,6 @@ package io.rowlock.node.cli.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.node.admin.CommandException;
 import io.rowlock.node.admin.Users;
@@ -11,6 +10,7 @@ import io.rowlock.node.cli.terminal.Confirmation;
 import io.rowlock.node.cli.terminal.Row;
 import io.rowlock.node.cli.terminal.Terminal;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
+import java.util.Arrays;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -84,7 +84,8 @@ public final class UserCommand extends ClientCommand {
                     "The password is empty: type it at a terminal, or write it to standard input.");
         }
         if (!Arrays.equals(new String(password, UTF_8).getBytes(UTF_8), password)) {
-            throw CommandException.usage("The password is not UTF-8, so Kafka's clients could not send it: save it as UTF-8.");
+            throw CommandException.usage(
+                    "The password is not UTF-8, so Kafka's clients could not send it: save it as UTF-8.");
         }
         return password;
     }

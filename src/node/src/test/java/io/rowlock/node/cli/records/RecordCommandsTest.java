@@ -43,7 +43,9 @@ class RecordCommandsTest extends OnOneNode {
         command().input(lines).run("produce copy --from-json");
 
         assertThat(run("consume copy -e --json")).isEqualTo(lines);
-        command().input("{\"value\":1,\"headers\":[{\"name\":\"h\",\"valueBase64\":\"/w==\"}]}").run("produce raw --from-json");
+        command()
+                .input("{\"value\":1,\"headers\":[{\"name\":\"h\",\"valueBase64\":\"/w==\"}]}")
+                .run("produce raw --from-json");
         assertThat(command().run("consume raw -e -f %h").bytes()).containsExactly('h', '=', 0xff);
         assertThat(command().run("consume copy -n 1").bytes()).containsExactly(0xff, 0, '\n', '\n');
         assertThat(command().typing().run("consume copy -n 1 -f %k").out()).isEqualTo("a\\u001b\"");
