@@ -19,8 +19,10 @@ DECLARE
     header_bytes bigint;
     encoded_headers bigint;
     encoded bigint;
-    -- The default of max.message.bytes.
-    encoded_max bigint := coalesce(nullif(current_setting('rowlock.max_record_bytes', true), '')::bigint, 1048588);
+    bytes_max bigint := nullif(current_setting('rowlock.max_record_bytes', true), '')::bigint;
+    -- The default is that of max.message.bytes. A limit on the content replaces this one.
+    encoded_max bigint := CASE WHEN bytes_max IS NULL
+        THEN coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588) END;
 BEGIN
     -- Trimming the valid bytes is cheaper than a regular expression.
     IF topic IS NULL OR octet_length(topic) > 249 OR topic IN ('', '.', '..')
@@ -54,13 +56,13 @@ BEGIN
         + rowlock.outbox_varint_bytes(header_count) + coalesce(encoded_headers, 0);
     encoded := 61 + rowlock.outbox_varint_bytes(encoded) + encoded;
     bytes := bytes + coalesce(header_bytes, 0);
-    IF bytes > 8388608 THEN
-        RAISE EXCEPTION 'The record for topic "%" has % bytes, but the limit of an outbox is 8388608', topic, bytes
+    IF bytes > least(bytes_max, 8388608) THEN
+        RAISE EXCEPTION 'The record for topic "%" has % bytes, but the limit is %', topic, bytes, least(bytes_max, 8388608)
             USING ERRCODE = 'program_limit_exceeded';
     ELSIF encoded > encoded_max THEN
         RAISE EXCEPTION 'The record for topic "%" needs a batch of % bytes, but the limit is %', topic, encoded, encoded_max
             USING ERRCODE = 'program_limit_exceeded',
-                HINT = 'Raise the topic''s max.message.bytes, and SET rowlock.max_record_bytes to the same value.';
+                HINT = 'Raise the topic''s max.message.bytes, and SET rowlock.max_batch_bytes to the same value.';
     END IF;
     -- This is cheaper than RETURNING.
     row_id := nextval('rowlock.outbox_id');

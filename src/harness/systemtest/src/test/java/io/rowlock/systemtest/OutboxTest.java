@@ -213,7 +213,7 @@ class OutboxTest {
                 PreparedStatement call = connection.prepareStatement(
                         "SELECT rowlock.produce('%s', ?::bytea, ?::bytea, %s)".formatted(topic, headers))) {
             if (limit != null) {
-                statement.execute("SET rowlock.max_record_bytes = " + limit);
+                statement.execute("SET rowlock.max_batch_bytes = " + limit);
             }
             call.setBytes(1, Arrays.copyOfRange(random, 0, keyBytes));
             call.setBytes(2, random);
