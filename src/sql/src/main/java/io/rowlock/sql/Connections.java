@@ -23,6 +23,8 @@ final class Connections {
             "SET LOCAL search_path = pg_catalog, pg_temp",
             "SET LOCAL bytea_output = hex");
 
+    private static final String CANNOT_CONNECT_NOW = "57P03";
+
     private interface Opener {
         Connection open() throws SQLException;
     }
@@ -90,16 +92,31 @@ final class Connections {
         }
     }
 
-    /** Closes a dedicated connection between two calls. The next call opens another one. */
-    void disconnect() {
-        Connection connection = current;
-        current = null;
-        if (connection != null) {
-            try {
-                connection.close();
-            } catch (SQLException e) {
-                logCloseFailure(e);
+    /**
+     * Replaces a dedicated connection between two calls, and closes it if the server is shutting down. It keeps the connection after any
+     * other failure, because a server without free connections would not grant another one.
+     */
+    void reconnect() {
+        Connection old = current;
+        if (old == null) {
+            return;
+        }
+        try {
+            current = opener.open();
+        } catch (SQLException e) {
+            if (!CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
+                LOG.log(System.Logger.Level.DEBUG, "Keeping the connection of an outbox: {0}", e.getMessage());
+                return;
             }
+            current = null;
+        }
+        try {
+            old.close();
+        } catch (SQLException e) {
+            logCloseFailure(e);
+        }
+        if (closed) {
+            close();
         }
     }
 

@@ -172,8 +172,8 @@ public final class JdbcOutboxSource implements OutboxSource {
     }
 
     @Override
-    public void disconnect() {
-        connections.disconnect();
+    public void reconnect() {
+        connections.reconnect();
     }
 
     @Override

@@ -56,7 +56,7 @@ public final class OutboxRelay {
     private Scheduler.@Nullable Timer timer;
     private long activeNanos;
     private long backlogDueNanos;
-    private long disconnectedNanos;
+    private long reconnectedNanos;
 
     /** @param thread runs one task at a time, and serves only this relay, because the source may block it */
     public OutboxRelay(String name, OutboxSource source, RelayEnvironment environment, Executor thread) {
@@ -65,7 +65,7 @@ public final class OutboxRelay {
         this.environment = environment;
         this.thread = thread;
         this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
-        this.disconnectedNanos = environment.clock().monotonicNanos();
+        this.reconnectedNanos = environment.clock().monotonicNanos();
         this.activeNanos = environment.clock().monotonicNanos() - POLL_INTERVAL_MAX.toNanos() * IDLE_DIVISOR;
     }
 
@@ -112,9 +112,9 @@ public final class OutboxRelay {
     /** Takes the next step, and returns the pause after it. */
     private CompletionStage<Duration> act(boolean last) {
         long now = environment.clock().monotonicNanos();
-        if (now - disconnectedNanos >= CONNECTION_LIFETIME.toNanos()) {
-            disconnectedNanos = now;
-            source.disconnect();
+        if (now - reconnectedNanos >= CONNECTION_LIFETIME.toNanos()) {
+            reconnectedNanos = now;
+            source.reconnect();
         }
         RelaySession current = session;
         boolean mayRelay = !last

@@ -3,6 +3,8 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.sql.JdbcOutboxSource;
+import io.rowlock.sql.SourceSettings;
 import io.rowlock.systemtest.process.InstalledPostgres;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
@@ -10,6 +12,7 @@ import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -55,6 +58,8 @@ class PostgresMaintenanceTest {
                     "SELECT rowlock.consume_or_raise('g', 't', 0, 0), rowlock.produce('" + topic + "', 'k', 'before')");
             shop.awaitEmpty();
 
+            assertASourceKeepsItsConnectionToAFullServer(admin);
+
             postgres.run("pg_ctl", "-D", old.toString(), "--mode=smart", "--timeout=120", "stop");
             assertThat(node.output()).contains("The PostgreSQL server is shutting down");
 
@@ -87,6 +92,20 @@ class PostgresMaintenanceTest {
         } finally {
             List.of(old, upgraded).forEach(postgres::abort);
             ServerProcess.deleteTree(home);
+        }
+    }
+
+    private static void assertASourceKeepsItsConnectionToAFullServer(PostgresAccess admin) {
+        PostgresAccess owner = OutboxDatabase.create(admin, "full_server").owner();
+        JdbcOutboxSource source =
+                JdbcOutboxSource.of(new SourceSettings("full", owner.url(), owner.user(), owner.password(), null));
+        try {
+            Wait.result(source.backlog());
+            OutboxDatabase.run(admin, "ALTER ROLE full_server CONNECTION LIMIT 0");
+            source.reconnect();
+            assertThat(source.backlog()).succeedsWithin(Wait.TIMEOUT);
+        } finally {
+            source.close();
         }
     }
 }

@@ -14,6 +14,7 @@ public final class ShutdownProbe {
 
     private static final System.Logger LOG = System.getLogger(ShutdownProbe.class.getName());
     private static final String CANNOT_CONNECT_NOW = "57P03";
+    private static final String TOO_MANY_CONNECTIONS = "53300";
 
     private final AgroalDataSource pool;
 
@@ -30,9 +31,11 @@ public final class ShutdownProbe {
         }
         // With several hosts, the driver reports only the failure of the last one.
         List<String> servers = url.forEachHost();
-        return servers.size() == 1
-                ? state.equals(CANNOT_CONNECT_NOW)
-                : servers.stream().map(this::connect).anyMatch(CANNOT_CONNECT_NOW::equals);
+        List<String> states = servers.size() == 1
+                ? List.of(state)
+                : servers.stream().map(this::connect).toList();
+        // The server that is shutting down may be a standby, beside a primary that is only full.
+        return states.contains(CANNOT_CONNECT_NOW) && !states.contains(TOO_MANY_CONNECTIONS);
     }
 
     /** Returns the SQLSTATE of the failure, or an empty string. */

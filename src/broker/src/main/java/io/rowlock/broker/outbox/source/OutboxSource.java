@@ -58,8 +58,8 @@ public interface OutboxSource {
 
     CompletionStage<Backlog> backlog();
 
-    /** Closes the connection that the source keeps between calls, if it has one. The next call opens another one. */
-    default void disconnect() {}
+    /** Replaces the connection that the source keeps between calls, if it has one. Closes it if the server is shutting down. */
+    default void reconnect() {}
 
     /** Fails the current call and all later ones. Any thread. */
     void close();
