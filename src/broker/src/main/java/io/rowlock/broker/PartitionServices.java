@@ -135,7 +135,8 @@ final class PartitionServices {
         CleanerValues values = settings.cleaner();
         return new CleanerSettings(
                 values.threads(),
-                values.keyBytesMax(),
+                // The map is on the heap, and a node exits when that is full.
+                Math.min(values.keyBytesMax(), Runtime.getRuntime().maxMemory() / 4),
                 values.keyLoadFactor(),
                 values.bufferBytes(),
                 values.bytesPerSecondMax(),

@@ -17,8 +17,10 @@ final class GroupMemoryQuota {
     /** The memory of an empty group without its strings. */
     private static final int GROUP_BYTES = 1 << 10;
 
-    /** The last quarter is for existing groups up to this size, so that they can still rebalance. */
-    private static final int SMALL_GROUP_BYTES = 64 << 10;
+    /** The last quarter is for existing groups up to this share of the quota, so that they can still rebalance. */
+    private static final int SMALL_GROUP_DIVISOR = 64;
+
+    private static final int SMALL_GROUP_BYTES_MIN = 64 << 10;
 
     private final long bytesMax;
     private final BoundedLog log;
@@ -37,7 +39,8 @@ final class GroupMemoryQuota {
 
     /** @param bytes the group's current estimate, or 0 for a new group */
     boolean admitsGrowth(long bytes) {
-        boolean admitted = used.get() < (bytes == 0 || bytes > SMALL_GROUP_BYTES ? bytesMax - bytesMax / 4 : bytesMax);
+        boolean isSmall = bytes > 0 && bytes <= Math.max(SMALL_GROUP_BYTES_MIN, bytesMax / SMALL_GROUP_DIVISOR);
+        boolean admitted = used.get() < (isSmall ? bytesMax : bytesMax - bytesMax / 4);
         if (!admitted) {
             log.log(
                     System.Logger.Level.WARNING,
