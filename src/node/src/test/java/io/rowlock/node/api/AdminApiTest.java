@@ -31,7 +31,7 @@ class AdminApiTest extends OnOneNode {
         ApiRoutes.create(
                         fixture.vertx(),
                         fixture.cluster().node(1)::stats,
-                        (gateway, caller, bytes) -> Optional.empty(),
+                        (gateway, caller, field, bytes) -> Optional.empty(),
                         Map.of(),
                         ApiClient.LIMITS)
                 .operations()
