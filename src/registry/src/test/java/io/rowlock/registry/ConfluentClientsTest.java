@@ -66,6 +66,26 @@ class ConfluentClientsTest {
     }
 
     @Test
+    void anOldJavaClientReceivesNoFieldThatItWouldReject() {
+        node.setHeader("User-Agent", "Java/1.8.0_402");
+
+        assertThat(node.ok("POST /subjects/a/versions", schema("AVRO", "'int'")))
+                .isEqualTo("{'id':1}");
+        assertThat(node.ok("GET /schemas/ids/1") + node.ok("GET /subjects/a/versions/1"))
+                .doesNotContain("guid");
+
+        node.setHeader("Confluent-Accept-Unknown-Properties", "true");
+        assertThat(node.ok("GET /schemas/ids/1")).contains("guid");
+    }
+
+    @Test
+    void aPackageMayHaveAHyphen() {
+        node.register("p", schema("PROTOBUF", "syntax = 'proto3'; package shop-db.orders; message V { int32 a = 1; }"));
+
+        assertThat(node.ok("GET /schemas/ids/1?format=serialized")).contains("PROTOBUF");
+    }
+
+    @Test
     void aGuidIsTheMd5OfTheTextAndTheReferences() {
         JsonObject registered = node.json("POST /subjects/a/versions", schema("AVRO", "'int'"));
         node.register("money", avro("Money"));

@@ -153,6 +153,9 @@ class MessageIndexesTest {
         node.fails(40403, "POST /subjects/s", sentBy("written out"));
         assertThat(node.ok("POST /subjects/s?normalize=true", sentBy("protoc descriptor")))
                 .contains("'id':1");
+
+        node.ok("PUT /config/s", "{'normalize':true}");
+        node.fails(40403, "POST /subjects/s", sentBy("written out"));
     }
 
     @ParameterizedTest

@@ -18,7 +18,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -28,6 +30,7 @@ final class TestNode implements AutoCloseable {
     /** Shared, and advanced by each use, so that no two changes have the same stamp. */
     private static final AtomicLong MILLIS = new AtomicLong();
 
+    private final Map<String, String> headers = new ConcurrentHashMap<>();
     private final AtomicLong skippedNanos = new AtomicLong();
 
     final Clock clock = new Clock() {
@@ -84,12 +87,22 @@ final class TestNode implements AutoCloseable {
                 .put("references", SchemaReference.toJson(List.of(new SchemaReference(type, subject, version))));
     }
 
+    void setHeader(String name, String value) {
+        headers.put(name, value);
+    }
+
     /** @param request a method and a URL, such as {@code GET /subjects?deleted=true} */
     CompletableFuture<RestResponse> send(String request, Object body) {
         String[] parts = request.split("[ ?]", 3);
         String json = body instanceof String text ? text.replace('\'', '"') : Json.encode(body);
         RestRequest sent = new RestRequest(
-                parts[0], parts[1], parts.length > 2 ? parts[2] : null, null, null, Buffer.buffer(json));
+                parts[0],
+                parts[1],
+                parts.length > 2 ? parts[2] : null,
+                null,
+                null,
+                Buffer.buffer(json),
+                RestRequest.rejectsNewFields(headers::get));
         return api.handle(sent, access, responseSent).toCompletableFuture();
     }
 

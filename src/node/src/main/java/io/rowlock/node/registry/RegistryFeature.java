@@ -52,7 +52,8 @@ class RegistryFeature implements HttpFeature {
                 http.query(),
                 http.getHeader(HttpHeaders.CONTENT_TYPE),
                 http.getHeader(HttpHeaders.ACCEPT),
-                body == null ? Buffer.buffer() : body);
+                body == null ? Buffer.buffer() : body,
+                RestRequest.rejectsNewFields(http::getHeader));
         RegistryAccess access = new AclAccess(Gateways.of(context), Callers.of(context));
         Promise<Void> sent = Promise.promise();
         Future.fromCompletionStage(

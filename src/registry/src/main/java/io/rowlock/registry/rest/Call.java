@@ -121,6 +121,10 @@ final class Call {
         return integer(id).orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + id + " not found."));
     }
 
+    boolean acceptsNewFields() {
+        return !request.rejectsNewFields();
+    }
+
     UUID guid() {
         String guid = variables.getOrDefault("guid", "");
         return guid(guid).orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + guid + " not found."));

@@ -74,7 +74,9 @@ final class SchemaJson {
     /** Omits the type of an Avro schema and empty references, which are the defaults. */
     JsonObject write(Call call, RegistryImage image, int id, JsonObject json) {
         SchemaDefinition definition = Objects.requireNonNull(image.definition(id));
-        json.put("guid", Objects.requireNonNull(image.schema(id)).guid().toString());
+        if (call.acceptsNewFields()) {
+            json.put("guid", Objects.requireNonNull(image.schema(id)).guid().toString());
+        }
         if (definition.type() != SchemaType.AVRO) {
             json.put("schemaType", definition.type().name());
         }

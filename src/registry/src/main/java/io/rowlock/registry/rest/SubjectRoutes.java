@@ -98,6 +98,9 @@ record SubjectRoutes(SchemaRegistry registry, SchemaJson json) {
                 .map(registered -> {
                     SchemaEntry schema = registered.schema();
                     JsonObject response = new JsonObject().put("id", schema.id());
+                    if (!call.acceptsNewFields()) {
+                        return response;
+                    }
                     return registered.recounts()
                             ? json.write(call, image, schema.id(), response)
                             : response.put("guid", schema.guid().toString());

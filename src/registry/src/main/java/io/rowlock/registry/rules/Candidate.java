@@ -26,6 +26,7 @@ final class Candidate {
     private final SchemaParser parser;
     private final Deadline deadline;
     private final boolean normalize;
+    private final boolean normalizedByClient;
 
     /** The submitted text, with numbered references. */
     private final SchemaDefinition sent;
@@ -48,6 +49,7 @@ final class Candidate {
         this.parser = parser;
         this.deadline = deadline;
         this.normalize = normalization != Normalization.NONE;
+        this.normalizedByClient = normalization == Normalization.BY_CLIENT;
         this.sent = new SchemaDefinition(
                 submitted.type(),
                 submitted.text(),
@@ -56,7 +58,7 @@ final class Candidate {
                         .toList());
         this.definition = sent;
         try {
-            ParsedSchema schema = parser.parse(image, sent, normalization == Normalization.BY_CLIENT);
+            ParsedSchema schema = parser.parse(image, sent, normalizedByClient);
             SchemaDefinition stored = new SchemaDefinition(
                     sent.type(), normalize ? schema.normalized() : schema.canonical(), ordered(sent.references()));
             Limits.requireStorable(stored);
@@ -120,11 +122,11 @@ final class Candidate {
     }
 
     /**
-     * Finds a normalized Protobuf schema for a client that counts the entry types of maps. Confluent's registry finds it too,
-     * and the indexes of top-level messages agree.
+     * Finds a normalized Protobuf schema for a normalizing client that counts the entry types of maps, as Confluent's registry does. The
+     * Java client counts them only if it does not normalize, and its records would then change their type.
      */
     Optional<VersionEntry> findWithOtherIndexes(String subject, Filter filter) {
-        return normalize && countsEntries()
+        return normalizedByClient && countsEntries()
                 ? search(subject, filter, (own, stored) -> own.content().equals(stored.content()))
                 : Optional.empty();
     }

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /** Splits .proto text into words, strings and symbols, and limits their number and their nesting. */
 final class ProtoTokens {
-    /** A number, a keyword, or a name with its dots. */
-    private static final Pattern WORD = Pattern.compile("[0-9.]++[eE][+-][0-9]+|[\\w.]+");
+    /** A number, a keyword, or a name with its dots. Stored schemas may have a hyphen in their package. */
+    private static final Pattern WORD = Pattern.compile("[0-9.]++[eE][+-][0-9]+|[A-Za-z_][\\w.-]*|[\\w.]+");
 
     private static final Pattern OCTAL = Pattern.compile("0[0-7]+");
     private static final Pattern HEXADECIMAL = Pattern.compile("0[xX]\\p{XDigit}+");

@@ -121,7 +121,8 @@ final class RegistryServer implements Closeable {
                 uri.getRawQuery(),
                 headers.getFirst("Content-Type"),
                 headers.getFirst("Accept"),
-                Buffer.buffer(body));
+                Buffer.buffer(body),
+                RestRequest.rejectsNewFields(headers::getFirst));
         try {
             // Each response occupies one of the server's threads, which bounds the memory of unsent ones.
             return api().handle(request, RegistryAccess.UNRESTRICTED, CompletableFuture.completedFuture(true))
