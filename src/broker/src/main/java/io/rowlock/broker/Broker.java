@@ -260,13 +260,18 @@ public final class Broker {
                 config.nodeId(), metadata::image, peerRequests, ports.clock(), threads.readers(), this::read);
         this.connections = new ConnectionResources(
                 ConnectionLimits.defaults()
-                        .withFrameBytesMax(settings.socketRequestMaxBytes())
+                        .withFrameBytesMax(frameBytesMax(settings))
                         .withIdleMax(Duration.ofMillis(Math.max(0, settings.connectionsMaxIdleMs()))),
                 new MemoryBudget(requestBytesMax(settings)),
                 Buffers.pool(config.eventLoops()),
                 log);
         this.peerConnections = new ConnectionResources(
                 ConnectionLimits.defaults(), new MemoryBudget(PEER_REQUEST_BYTES), connections.allocator(), log);
+    }
+
+    /** One request may overdraw the budget of all requests, and both together must fit into the direct memory. */
+    private static int frameBytesMax(BrokerSettings settings) {
+        return (int) Math.min(settings.socketRequestMaxBytes(), PlatformDependent.maxDirectMemory() / 3);
     }
 
     /** In Kafka, -1 means no limit. Here it means half of the direct memory limit. */

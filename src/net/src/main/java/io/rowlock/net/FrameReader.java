@@ -19,6 +19,9 @@ public final class FrameReader {
     /** A large frame's buffer grows to at most this multiple of the bytes received. */
     private static final int GROWTH = 4;
 
+    /** A larger buffer is not part of a pool, so other connections may still find memory when its allocation fails. */
+    private static final int LARGE_BYTES = 8 << 20;
+
     private final ByteBufAllocator allocator;
     private final int configuredFrameBytesMax;
     private final int receiveBytes;
@@ -297,6 +300,11 @@ public final class FrameReader {
             return new ReceiveBuffer(allocator.directBuffer(reserved, reserved), reserved, true);
         } catch (RuntimeException | Error e) {
             budget.release(reserved);
+            if (e instanceof OutOfMemoryError && reserved > LARGE_BYTES) {
+                // A node exits when it logs that error, even as a cause. But only this frame lacks memory.
+                throw new IllegalStateException(
+                        "cannot allocate " + reserved + " bytes for a frame: " + e.getMessage());
+            }
             throw e;
         }
     }

@@ -2,8 +2,11 @@ package io.rowlock.net;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
@@ -107,6 +110,44 @@ class FrameReaderTest {
             back.frame().release();
             reader.reclaim(back.source());
         }
+    }
+
+    @Test
+    void aLargeFrameWithoutMemoryFailsOnlyItsReader() {
+        ByteBufAllocator limited = new AbstractByteBufAllocator() {
+            @Override
+            protected ByteBuf newDirectBuffer(int initialCapacity, int maxCapacity) {
+                if (initialCapacity > 8 << 20) {
+                    throw new OutOfMemoryError("Direct buffer memory");
+                }
+                return newHeapBuffer(initialCapacity, maxCapacity);
+            }
+
+            @Override
+            protected ByteBuf newHeapBuffer(int initialCapacity, int maxCapacity) {
+                return Unpooled.buffer(initialCapacity, maxCapacity);
+            }
+
+            @Override
+            public boolean isDirectBufferPooled() {
+                return false;
+            }
+        };
+        MemoryBudget budget = new MemoryBudget(100 << 20);
+        FrameReader reader = new FrameReader(limited, budget, ConnectionLimits.defaults());
+        reader.received(reader.bufferToReadInto().writeInt(20 << 20));
+
+        assertThatThrownBy(() -> {
+                    while (reader.next() == null && reader.makeRoom()) {
+                        ByteBuf buffer = reader.bufferToReadInto();
+                        reader.received(buffer.writeZero(buffer.writableBytes()));
+                    }
+                })
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContaining("bytes for a frame")
+                .hasNoCause();
+        reader.close();
+        assertThat(budget.used()).isZero();
     }
 
     @Test

@@ -52,7 +52,8 @@ public final class BrokerConfigs {
     public static final Setting SOCKET_REQUEST_MAX_BYTES = Setting.named("socket.request.max.bytes", INT, "104857600")
             .validatedBy(between(1, REQUEST_BYTES_LIMIT))
             .importance(HIGH)
-            .documented("The maximum size of a request, in bytes. A larger request closes the connection.");
+            .documented("The maximum size of a request, in bytes. A third of the direct memory limit"
+                    + " applies if that is less. A larger request closes the connection.");
 
     public static final Setting QUEUED_MAX_REQUEST_BYTES = Setting.named("queued.max.request.bytes", LONG, "-1")
             .validatedBy(specialOrBetween(-1, 1, Long.MAX_VALUE))
