@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -169,6 +170,29 @@ class ApiFuzzTest {
                                 response.handle((result, closed) -> closed == null ? result.statusCode() : 503))))
                 .contains(400)
                 .isSubsetOf(400, 503);
+    }
+
+    @Test
+    @LongTier
+    void clientsThatReadNoRecordsHoldBoundedMemory() throws IOException {
+        assertThat(status(ADMIN, new Request("POST", "/topics", "{\"name\":\"large\",\"partitions\":1}")))
+                .isEqualTo(201);
+        String record = "{\"value\":\"" + "\\n".repeat(16_000) + "\"}";
+        String records = "{\"records\":[" + String.join(",", Collections.nCopies(50, record)) + "]}";
+        for (int i = 0; i < 20; i++) {
+            assertThat(status(ADMIN, new Request("POST", "/topics/large/records", records)))
+                    .isEqualTo(200);
+        }
+        HttpRequest page = build(ADMIN, "GET", "/topics/large/records?limit=1000", new byte[0]);
+        List<CompletableFuture<HttpResponse<InputStream>>> unread = IntStream.range(0, 24)
+                .mapToObj(i -> client.sendAsync(page, HttpResponse.BodyHandlers.ofInputStream()))
+                .toList();
+        assertThat(unread.stream().map(response -> Wait.result(response).statusCode()))
+                .contains(200)
+                .isSubsetOf(200, 503);
+        for (CompletableFuture<HttpResponse<InputStream>> response : unread) {
+            response.join().body().close();
+        }
     }
 
     @Test

@@ -29,12 +29,12 @@ public final class RecordRoutes {
     }
 
     public void register(Routes routes, EventStreams tails, EventStreams searches) {
-        routes.get(
+        routes.getLarge(
                 "/topics/{topic}/records",
                 Routes.plus(Selection.PARAMETERS, "direction", "limit"),
                 call -> new PageReader(call).read(json(call)));
         routes.post("/topics/{topic}/records", RecordRoutes::produce);
-        routes.get("/topics/{topic}/partitions/{partition}/records/{offset}", List.of("isolation"), this::single);
+        routes.getLarge("/topics/{topic}/partitions/{partition}/records/{offset}", List.of("isolation"), this::single);
         routes.stream("/topics/{topic}/tail", Selection.PARAMETERS, tails, call -> new Tail(call, json(call)));
         routes.stream(
                 "/topics/{topic}/search",

@@ -28,8 +28,8 @@ public final class Routes {
 
     private static final int THREADS = 8;
 
-    /** A parsed body takes many times its size, so few large ones are parsed at once. They delay no small request. */
-    private static final int LARGE_BODY_THREADS = 2;
+    /** The heap for each thread that parses a large body or encodes a page of records. Both take many times their size. */
+    private static final long HEAP_BYTES_PER_LARGE_THREAD = 192 << 20;
 
     private static final int QUEUED_MAX = 200;
 
@@ -45,12 +45,16 @@ public final class Routes {
 
     private final Router router;
     private final Workers workers = new Workers("rowlock-api", THREADS, QUEUED_MAX);
-    private final Workers largeBodyWorkers = new Workers("rowlock-api-large", LARGE_BODY_THREADS, QUEUED_MAX);
+    private final Workers largeWorkers = new Workers("rowlock-api-large", largeThreads(), QUEUED_MAX);
     private final TransferBudget unsent = new TransferBudget(UNSENT_BYTES_MAX, TransferBudget.OwnTransfers.KEEP);
     private final List<Operation> operations = new ArrayList<>();
 
     public Routes(Router router) {
         this.router = router;
+    }
+
+    private static int largeThreads() {
+        return (int) Math.max(1, Math.min(THREADS, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_LARGE_THREAD));
     }
 
     public static List<String> plus(List<String> parameters, String... more) {
@@ -66,16 +70,21 @@ public final class Routes {
     }
 
     public void get(String path, List<String> parameters, Function<Call, JsonObject> handler) {
-        add(new Operation(HttpMethod.GET, path, parameters), respond(handler.andThen(Reply::ok)));
+        add(new Operation(HttpMethod.GET, path, parameters), respond(false, handler.andThen(Reply::ok)));
+    }
+
+    /** Like {@link #get}, for a response of megabytes. Few of them are built at once, and they delay no other request. */
+    public void getLarge(String path, List<String> parameters, Function<Call, JsonObject> handler) {
+        add(new Operation(HttpMethod.GET, path, parameters), respond(true, handler.andThen(Reply::ok)));
     }
 
     public void post(String path, Function<Call, Reply> handler) {
-        add(new Operation(HttpMethod.POST, path, List.of()), respond(handler));
+        add(new Operation(HttpMethod.POST, path, List.of()), respond(false, handler));
     }
 
     /** Adds an operation that responds with 204. */
     public void change(HttpMethod method, String path, Consumer<Call> handler) {
-        add(new Operation(method, path, List.of()), respond(call -> {
+        add(new Operation(method, path, List.of()), respond(false, call -> {
             handler.accept(call);
             return Reply.noContent();
         }));
@@ -95,8 +104,8 @@ public final class Routes {
                 .handler(context -> handler.accept(context, new Call(context, operation.queryParameters())));
     }
 
-    private BiConsumer<RoutingContext, Call> respond(Function<Call, Reply> handler) {
-        return (context, call) -> (context.body().length() > SMALL_BYTES ? largeBodyWorkers : workers)
+    private BiConsumer<RoutingContext, Call> respond(boolean largeResponse, Function<Call, Reply> handler) {
+        return (context, call) -> (largeResponse || context.body().length() > SMALL_BYTES ? largeWorkers : workers)
                 .runFor(context, () -> {
                     call.requireUnthrottled();
                     return encode(handler.apply(call));
