@@ -193,7 +193,13 @@ class ShareConsumersTest {
 
     @Test
     void anAutoCreatedDeadLetterTopicHasRoomForTheLargestRecord() throws Exception {
-        create(1, Map.of("errors.deadletterqueue.topic.name", "dlq.largest", "errors.deadletterqueue.copy.record.enable", "true"));
+        create(
+                1,
+                Map.of(
+                        "errors.deadletterqueue.topic.name",
+                        "dlq.largest",
+                        "errors.deadletterqueue.copy.record.enable",
+                        "true"));
         String largest = "x".repeat(1_048_480);
         produce(1, List.of(largest));
         try (var consumer = consumer("explicit")) {
@@ -208,7 +214,9 @@ class ShareConsumersTest {
 
         List<Integer> sizes = new ArrayList<>();
         try (var reader = new KafkaConsumer<>(
-                settings(Map.of("auto.offset.reset", "earliest")), new StringDeserializer(), new StringDeserializer())) {
+                settings(Map.of("auto.offset.reset", "earliest")),
+                new StringDeserializer(),
+                new StringDeserializer())) {
             reader.assign(List.of(new TopicPartition("dlq.largest", 0)));
             Wait.until("the dead letter arrives", () -> {
                 reader.poll(POLL).forEach(record -> sizes.add(record.serializedValueSize()));

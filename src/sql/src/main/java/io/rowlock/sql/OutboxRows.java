@@ -23,8 +23,25 @@ final class OutboxRows {
 
     private static final int HEADERS_MAX = 100_000;
 
+    private OutboxRows() {}
+
+    /**
+     * A query that ends with the row at which the sum of {@link OutboxRow#memoryBytes} reaches a limit, which is its first and last parameter.
+     *
+     * @param rows selects the columns of the outbox, and their order as {@code n}
+     */
+    static String selectLeading(String rows) {
+        return select(rows, "memory_before < ?::bigint");
+    }
+
+    /** A query for all rows. Those after the limit in its first parameter have a defect instead of their content. */
+    static String selectAll(String rows) {
+        return select(rows, "true");
+    }
+
     /** OFFSET 0 makes PostgreSQL compute each measure once. */
-    private static final String SELECT = """
+    private static String select(String rows, String condition) {
+        return String.format(Locale.ROOT, """
             SELECT id, lane, millis, pg_catalog.left(role_name, 1000), pg_catalog.left(topic, 250), partition,
                 CASE WHEN loaded THEN key END, CASE WHEN loaded THEN value END,
                 CASE WHEN loaded THEN header_keys END, CASE WHEN loaded THEN header_values END,
@@ -49,26 +66,7 @@ final class OutboxRows {
                                         OR array_ndims(header_keys) > 1 OR array_ndims(header_values) > 1 THEN true
                                     ELSE array_position(header_keys, NULL) IS NOT NULL END AS malformed
                             FROM (%1$s) AS o OFFSET 0) AS measured) AS checked) AS counted) AS decided
-            WHERE %4$s ORDER BY n""";
-
-    private OutboxRows() {}
-
-    /**
-     * A query that ends with the row at which the sum of {@link OutboxRow#memoryBytes} reaches a limit, which is its first and last parameter.
-     *
-     * @param rows selects the columns of the outbox, and their order as {@code n}
-     */
-    static String selectLeading(String rows) {
-        return select(rows, "memory_before < ?::bigint");
-    }
-
-    /** A query for all rows. Those after the limit in its first parameter have a defect instead of their content. */
-    static String selectAll(String rows) {
-        return select(rows, "true");
-    }
-
-    private static String select(String rows, String condition) {
-        return String.format(Locale.ROOT, SELECT, rows, BYTES_MAX, HEADERS_MAX, condition, OutboxRow.OBJECT_BYTES);
+            WHERE %4$s ORDER BY n""", rows, BYTES_MAX, HEADERS_MAX, condition, OutboxRow.OBJECT_BYTES);
     }
 
     /** @param principal null for the role that inserted the row */
