@@ -101,7 +101,7 @@ final class EscapedSecrets {
         String prefix = key.substring(0, key.length() - PASSWORD.length());
         String url = text(prefix + (key.startsWith(OutboxSources.PREFIX) ? "url" : "jdbc.url"));
         String store = text(prefix + (prefix.endsWith("-") ? "file" : "path"));
-        return url != null && DatabaseUrl.isForPostgres(url)
+        return (url != null && DatabaseUrl.isForPostgres(url))
                 ? logsIn(url, prefix, password)
                 : store != null && opens(store, password);
     }
