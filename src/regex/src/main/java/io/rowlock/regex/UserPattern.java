@@ -11,10 +11,7 @@ import com.google.re2j.PatternSyntaxException;
  */
 public final class UserPattern {
 
-    static {
-        // Initializes RE2/J's classes here, because a stack overflow in an initializer would break them for good.
-        Pattern.compile("(?i)[\\pL\\w[:alpha:]]|(a){0,2}");
-    }
+    private static volatile boolean initialized;
 
     private final Pattern pattern;
 
@@ -25,6 +22,11 @@ public final class UserPattern {
     /** @throws RejectedPatternException if the expression is invalid or exceeds a limit */
     public static UserPattern compile(String expression) {
         PatternLimits.check(expression);
+        if (!initialized) {
+            // Initializes RE2/J's classes first, because a stack overflow in an initializer would break them for good.
+            Pattern.compile("(?i)[\\pL\\w[:alpha:]]|(a){0,2}");
+            initialized = true;
+        }
         try {
             return new UserPattern(Pattern.compile(expression));
         } catch (PatternSyntaxException e) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -31,8 +32,8 @@ public final class JsonBody {
     public static final int OPEN_FIELDS_MAX = 100_000;
 
     private static final String CONTENT_FIELD = "json";
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
+    private final JsonNodeFactory nodes = JsonNodeFactory.instance;
     private final JsonFactory factory;
     private final JsonParser parser;
     private int values;
@@ -54,7 +55,8 @@ public final class JsonBody {
                 .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .build();
         try (JsonParser parser = factory.createParser(body)) {
-            JsonNode root = parser.nextToken() == null ? NODES.missingNode() : new JsonBody(factory, parser).value(0);
+            JsonNode root =
+                    parser.nextToken() == null ? MissingNode.getInstance() : new JsonBody(factory, parser).value(0);
             if (parser.nextToken() != null) {
                 throw new JsonParseException(parser, "Trailing token after the first value");
             }
@@ -75,28 +77,28 @@ public final class JsonBody {
         return switch (parser.currentToken()) {
             case START_OBJECT -> object(depth);
             case START_ARRAY -> array(depth);
-            case VALUE_STRING -> NODES.textNode(parser.getText());
+            case VALUE_STRING -> nodes.textNode(parser.getText());
             case VALUE_NUMBER_INT ->
                 parser.getNumberType() == JsonParser.NumberType.INT
-                        ? NODES.numberNode(parser.getIntValue())
-                        : NODES.numberNode(parser.getBigIntegerValue());
+                        ? nodes.numberNode(parser.getIntValue())
+                        : nodes.numberNode(parser.getBigIntegerValue());
             case VALUE_NUMBER_FLOAT -> DecimalNode.valueOf(parser.getDecimalValue());
-            case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
-            default -> NODES.nullNode();
+            case VALUE_TRUE, VALUE_FALSE -> nodes.booleanNode(parser.getBooleanValue());
+            default -> nodes.nullNode();
         };
     }
 
     private ObjectNode object(int depth) throws IOException {
-        ObjectNode object = NODES.objectNode();
+        ObjectNode object = nodes.objectNode();
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             boolean isContent = parser.nextToken().isStructStart() && name.equals(CONTENT_FIELD);
-            object.set(name, isContent ? NODES.pojoNode(content()) : value(depth + 1));
+            object.set(name, isContent ? nodes.pojoNode(content()) : value(depth + 1));
         }
         return object;
     }
 
     private ArrayNode array(int depth) throws IOException {
-        ArrayNode array = NODES.arrayNode();
+        ArrayNode array = nodes.arrayNode();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             array.add(value(depth + 1));
         }
