@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +70,18 @@ class RedriveTest extends OnOneNode {
     }
 
     @Test
+    void aRecordThatFitsOnlyCompressedReturns() {
+        api.expect(201, "POST", "/topics", "{'name':'tight','configs':{'max.message.bytes':200}}");
+        String letters = api.topic("tight-letters", 1);
+        api.produce(letters, letter("x".repeat(300), "tight"));
+
+        api.post(letters + "/redrive", "{'all':true}");
+
+        assertThat(api.get("/topics/tight/records").at("/items/0/value/text").asText())
+                .isEqualTo("x".repeat(300));
+    }
+
+    @Test
     void allSendsEachDeadLetterOnceAndReportsTheSkipped() {
         api.expect(201, "POST", "/topics", "{'name':'orders','configs':{'max.message.bytes':200}}");
         String letters = api.topic("failed", 1);
@@ -77,7 +91,7 @@ class RedriveTest extends OnOneNode {
                 "{'value':'plain'}",
                 letter("b", "gone"),
                 letter("c", "failed"),
-                letter("x".repeat(300), "orders"),
+                letter(IntStream.range(0, 300).mapToObj(Integer::toString).collect(Collectors.joining()), "orders"),
                 letter("d", "not a name"),
                 letter("e", "orders"));
 

@@ -25,6 +25,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,13 @@ final class RecordWriter {
     /** Each partition's unsent batches, as indexes of records. */
     private final Map<Integer, Deque<List<Integer>>> pending = new TreeMap<>();
 
-    private RecordWriter(Session session, List<OutgoingRecord> records) {
+    private final boolean mayCompress;
+
+    /** The indexes of the records that were too large without compression. */
+    private final Set<Integer> compressed = new HashSet<>();
+
+    private RecordWriter(Session session, List<OutgoingRecord> records, boolean mayCompress) {
+        this.mayCompress = mayCompress;
         this.session = session;
         this.topic = records.get(0).topic();
         this.records = records;
@@ -70,10 +77,18 @@ final class RecordWriter {
 
     /** Returns a result for each record. Writes nothing if the topic or a given partition does not exist. */
     static List<Result> write(Session session, List<OutgoingRecord> records) {
-        RecordWriter writer = new RecordWriter(session, records);
-        writer.assign(Topics.of(session, writer.topic));
+        return write(new RecordWriter(session, records, false));
+    }
+
+    /** Like {@link #write}, but compresses a record that is too large. Its topic may have accepted the original only in that form. */
+    static List<Result> writeCopies(Session session, List<OutgoingRecord> records) {
+        return write(new RecordWriter(session, records, true));
+    }
+
+    private static List<Result> write(RecordWriter writer) {
+        writer.assign(Topics.of(writer.session, writer.topic));
         try {
-            session.retrying(writer::attempt);
+            writer.session.retrying(writer::attempt);
         } catch (CommandException failure) {
             List.copyOf(writer.pending.keySet()).forEach(partition -> writer.abandon(partition, failure));
         }
@@ -152,7 +167,8 @@ final class RecordWriter {
     }
 
     private ByteBuf encode(List<Integer> batch) {
-        RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE);
+        RecordBatchBuilder builder =
+                new RecordBatchBuilder(compressed.contains(batch.get(0)) ? CompressionType.GZIP : CompressionType.NONE);
         long now = System.currentTimeMillis();
         for (int index : batch) {
             OutgoingRecord record = records.get(index);
@@ -177,6 +193,9 @@ final class RecordWriter {
         Deque<List<Integer>> batches = batches(partition);
         List<Integer> batch = batches.getFirst();
         ErrorCode error = ErrorCode.forCode(response.errorCode());
+        if (mayCompress && error == ErrorCode.MESSAGE_TOO_LARGE && batch.size() == 1 && compressed.add(batch.get(0))) {
+            return;
+        }
         String action = "produce to " + new TopicPartition(topic, partition);
         CommandException failure =
                 error == ErrorCode.NONE ? null : Errors.ofLeader(error, response.errorMessage(), action);

@@ -236,7 +236,7 @@ final class Redrive {
         }
         List<Copy> copies = List.copyOf(run);
         run.clear();
-        List<RecordWriter.Result> results = RecordWriter.write(
+        List<RecordWriter.Result> results = RecordWriter.writeCopies(
                 call.session(), copies.stream().map(Copy::record).toList());
         for (int i = 0; i < copies.size(); i++) {
             IncomingRecord letter = copies.get(i).letter();
