@@ -79,6 +79,11 @@ class ConfluentClientsTest {
     }
 
     @Test
+    void aLongFieldNameIsRejected() {
+        node.fails(400, "POST /subjects/a/versions", schema("AVRO", "'int'").putNull("x".repeat(2_000)));
+    }
+
+    @Test
     void aPackageMayHaveAHyphen() {
         node.register("p", schema("PROTOBUF", "syntax = 'proto3'; package shop-db.orders; message V { int32 a = 1; }"));
 

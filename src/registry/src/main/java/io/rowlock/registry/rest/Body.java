@@ -2,6 +2,7 @@ package io.rowlock.registry.rest;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.rowlock.registry.rules.RegistryError;
 import io.vertx.core.buffer.Buffer;
@@ -30,8 +31,8 @@ record Body(JsonObject json) {
     /** A schema with the most references has 1,600. */
     private static final int TOKENS = 10_000;
 
-    private static final JsonFactory TOKENIZER =
-            JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();
+    /** Vert.x's parser keeps thousands of field names between requests. */
+    private static final int NAME_LENGTH = 1_000;
 
     static Body of(RestRequest request) {
         String type = Objects.requireNonNullElse(request.contentType(), RestResponse.CONTENT_TYPE);
@@ -53,7 +54,13 @@ record Body(JsonObject json) {
 
     /** A tree takes up to 40 times the memory of its text. */
     private static void requireFewTokens(Buffer body) throws IOException {
-        try (JsonParser parser = TOKENIZER.createParser(body.getBytes())) {
+        JsonFactory tokenizer = JsonFactory.builder()
+                .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNameLength(NAME_LENGTH)
+                        .build())
+                .build();
+        try (JsonParser parser = tokenizer.createParser(body.getBytes())) {
             for (int count = 1; parser.nextToken() != null; count++) {
                 if (count > TOKENS) {
                     throw RegistryError.BAD_REQUEST.exception("The body has more than " + TOKENS
