@@ -38,6 +38,8 @@ class LedgerTest {
     /** Each query opens a connection. */
     private static final Duration QUERY_INTERVAL = Duration.ofMillis(300);
 
+    private static final int ZOMBIE_ATTEMPTS_MAX = 10;
+
     @RegisterExtension
     @Order(1)
     static final Ledger ledger = new Ledger();
@@ -77,13 +79,21 @@ class LedgerTest {
     }
 
     /** Pauses an instance that holds a position, until its successor waits for that position. */
-    private void makeAZombie(LedgerService service) {
+    private void makeAZombie(LedgerService service) throws SQLException {
+        for (int attempt = 1; !tryToMakeAZombie(service); attempt++) {
+            assertThat(attempt).as("attempts to make a zombie").isLessThan(ZOMBIE_ATTEMPTS_MAX);
+        }
+    }
+
+    /** Returns false if the instance had already sent its COMMIT, so that its transaction ended during the pause. */
+    private boolean tryToMakeAZombie(LedgerService service) throws SQLException {
         LedgerInstance zombie = service.instances.get(0);
         awaitMembers(service, 2);
         String holdsPosition = """
                 SELECT count(*) FROM pg_locks JOIN pg_stat_activity USING (pid)
                 WHERE application_name = '%s' AND state = 'idle in transaction' AND relation = 'public.account'::regclass
                 """.formatted(zombie.name);
+        String isInTransaction = holdsPosition.replace("AND state = 'idle in transaction' ", "");
         String successorWaits = """
                 SELECT count(*) FROM pg_stat_activity WHERE wait_event_type = 'Lock' AND application_name = '%s'
                 """.formatted(service.instances.get(1).name);
@@ -97,9 +107,13 @@ class LedgerTest {
         });
         timeline.add(zombie.name + " paused in a transaction");
         awaitMembers(service, 1);
-        await("the successor waits for the zombie", () -> service.number(successorWaits) > 0);
+        await(
+                "the successor waits, or the transaction has ended",
+                () -> service.number(successorWaits) > 0 || service.number(isInTransaction) == 0);
+        boolean isZombie = service.number(isInTransaction) > 0;
         zombie.process().resume();
-        timeline.add(zombie.name + " resumed as a zombie");
+        timeline.add(zombie.name + (isZombie ? " resumed as a zombie" : " resumed without a transaction"));
+        return isZombie;
     }
 
     private static void awaitMembers(LedgerService service, int count) {
