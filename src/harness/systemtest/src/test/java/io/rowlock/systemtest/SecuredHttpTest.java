@@ -66,6 +66,8 @@ class SecuredHttpTest {
         try (node) {
             RowlockProcess process = node.process();
             PemFiles pem = PemFiles.write(files, authority, authority.issue("CN=node"));
+            // On a busy machine, Vert.x would log a slow start with an exception.
+            process.set("quarkus.vertx.warning-exception-time", "1H");
             process.setEnvironment("QUARKUS_HTTP_TLS_CONFIGURATION_NAME", "http");
             process.setEnvironment("QUARKUS_HTTP_SSL_PORT", Integer.toString(port));
             process.setEnvironment(
