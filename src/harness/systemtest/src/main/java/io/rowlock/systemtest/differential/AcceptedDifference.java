@@ -85,6 +85,13 @@ public enum AcceptedDifference {
             d -> d.api().equals("WriteTxnMarkers")
                     && d.kafka().equals("NONE")
                     && d.rowlock().matches("INVALID_TXN_STATE|INVALID_REQUEST")),
+    COMMIT_AFTER_ABORT(
+            "EndTxn version 5 returns `PRODUCER_FENCED` to a commit whose transaction was aborted",
+            "Kafka 4.4.0 returns `INVALID_TXN_STATE`, from which Kafka Streams cannot recover after a timeout (KAFKA-20785)",
+            d -> d.api().equals("EndTxn")
+                    && d.path().equals("error_code")
+                    && d.kafka().equals("INVALID_TXN_STATE")
+                    && d.rowlock().equals("PRODUCER_FENCED")),
     LAST_SEEN(
             "DescribeProducers returns the time of a producer's last write",
             "Kafka returns the largest timestamp of the last batch, which the producer can choose freely",

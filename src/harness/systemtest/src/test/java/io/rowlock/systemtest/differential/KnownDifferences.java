@@ -17,6 +17,7 @@ final class KnownDifferences {
 
     static List<Request> sequence() {
         TransactionRequests transactions = new TransactionRequests(new Chance(0), "x0");
+        TransactionRequests aborted = new TransactionRequests(new Chance(0), "x1");
         return List.of(
                 create("t0", false, "retention.ms", "1000000000000"),
                 create("t4", true, "retention.ms", "1000000000000"),
@@ -56,6 +57,9 @@ final class KnownDifferences {
                 request(ApiKeys.DESCRIBE_CLIENT_QUOTAS, 1, Map.of()),
                 commit(8, "g0", "m".repeat(4097)),
                 commit(9, "lost", ""),
+                aborted.init(4, false),
+                aborted.end(5, false),
+                aborted.stale().end(5, true),
                 transactions.init(4, false),
                 transactions.produce(12, 0, false),
                 transactions.end(5, false),
