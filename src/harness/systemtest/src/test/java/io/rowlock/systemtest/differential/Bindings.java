@@ -59,6 +59,13 @@ final class Bindings {
         };
     }
 
+    /** Like Kafka's clients, an actor does not continue a fetch session on a new connection. */
+    void forgetSessions(String actor) {
+        values.keySet()
+                .removeIf(ref -> (ref.kind() == Ref.Kind.SESSION_ID || ref.kind() == Ref.Kind.SESSION_EPOCH)
+                        && ref.name().startsWith(actor));
+    }
+
     /** Stores the values of a response that later requests refer to. */
     void learn(Request request, Map<String, Object> answer) {
         switch (request.api()) {

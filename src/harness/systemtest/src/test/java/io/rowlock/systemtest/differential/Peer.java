@@ -104,6 +104,7 @@ final class Peer implements AutoCloseable {
             ByteBuffer frame = line.receive();
             if (frame == null) {
                 drop(request.actor());
+                bindings.forgetSessions(request.actor());
                 return CLOSED;
             }
             if (expectsNothing(request)) {
