@@ -23,7 +23,7 @@ final class Connections {
             "SET LOCAL search_path = pg_catalog, pg_temp",
             "SET LOCAL bytea_output = hex");
 
-    private static final String CANNOT_CONNECT_NOW = "57P03";
+    private static final String TOO_MANY_CONNECTIONS = "53300";
 
     private interface Opener {
         Connection open() throws SQLException;
@@ -93,8 +93,8 @@ final class Connections {
     }
 
     /**
-     * Replaces a dedicated connection between two calls, and closes it if the server is shutting down. It keeps the connection after any
-     * other failure, because a server without free connections would not grant another one.
+     * Replaces a dedicated connection between two calls, or closes it if the server grants no new one, as during a shutdown. It keeps the
+     * connection if the server has no free one.
      */
     void reconnect() {
         Connection old = current;
@@ -104,10 +104,11 @@ final class Connections {
         try {
             current = opener.open();
         } catch (SQLException e) {
-            if (!CANNOT_CONNECT_NOW.equals(e.getSQLState())) {
+            if (TOO_MANY_CONNECTIONS.equals(e.getSQLState())) {
                 LOG.log(System.Logger.Level.DEBUG, "Keeping the connection of an outbox: {0}", e.getMessage());
                 return;
             }
+            LOG.log(System.Logger.Level.DEBUG, "Closing the connection of an outbox: {0}", e.getMessage());
             current = null;
         }
         try {
