@@ -97,8 +97,10 @@ class PostgresMaintenanceTest {
 
     private static void assertASourceKeepsItsConnectionToAFullServer(PostgresAccess admin) {
         PostgresAccess owner = OutboxDatabase.create(admin, "full_server").owner();
+        // With several hosts, the driver reports only the failure of the last one.
+        String url = owner.url().replaceFirst(",[^/]*", "");
         JdbcOutboxSource source =
-                JdbcOutboxSource.of(new SourceSettings("full", owner.url(), owner.user(), owner.password(), null));
+                JdbcOutboxSource.of(new SourceSettings("full", url, owner.user(), owner.password(), null));
         try {
             Wait.result(source.backlog());
             OutboxDatabase.run(admin, "ALTER ROLE full_server CONNECTION LIMIT 0");
