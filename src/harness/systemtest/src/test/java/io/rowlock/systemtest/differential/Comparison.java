@@ -116,7 +116,8 @@ final class Comparison {
         for (Object each : list) {
             boolean inSet = request.api() == ApiKeys.DESCRIBE_TRANSACTIONS && each instanceof Integer;
             String key = inSet ? each.toString() : key(each, bindings);
-            boolean ordered = ORDERED.contains(request.api().name + " " + path) && !key.startsWith("__");
+            boolean ordered =
+                    ORDERED.contains(request.api().name + " " + path) && !key.startsWith("__") && !isDenied(each);
             if (key.isEmpty() || ordered) {
                 key = place + (key.isEmpty() ? "" : ":" + key);
                 place++;
@@ -136,6 +137,12 @@ final class Comparison {
             }
         }
         return elements;
+    }
+
+    /** Kafka appends the denied topics to a sorted list in the order of a hash set. */
+    private static boolean isDenied(Object element) {
+        return element instanceof Map<?, ?> topic
+                && Objects.equals(topic.get("error_code"), Errors.TOPIC_AUTHORIZATION_FAILED.code());
     }
 
     /** Kafka reports a topic's partitions in two places where only some of them are in error. */
