@@ -11,7 +11,7 @@ import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
 import java.sql.Connection;
@@ -125,7 +125,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aRecordThatAZombieCommitsIsSkipped() throws SQLException {
         send("orders", 1, "z0");
         awaitCommitted("orders", 1, 1);
@@ -136,7 +136,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aBatchThatAZombieCommitsInPartIsDeliveredWithoutThatPart() throws SQLException {
         sendBytes("batches", 1, List.of(number(10)));
         awaitCommitted("batches", 1, 1);
@@ -149,7 +149,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aTimeoutBehindAZombieDoesNotSkipTheRecord() throws SQLException {
         send("timed", 0, "a");
         awaitCommitted("timed", 0, 1);
@@ -186,7 +186,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aDeadLetterReplacesTheRecordsWrites() {
         send("letters", 0, "a", "poison", "b");
 
@@ -206,7 +206,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aBatchWritesTheDeadLettersOfUnreadableRecords() {
         sendBytes("batches", 0, List.of(new byte[1], number(1), new byte[2], number(2), new byte[3]));
 
@@ -220,7 +220,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void theOutboxAcceptsTheDeadLetterOfTheLargestRecord() {
         try (Producer<byte[], byte[]> large = Clients.producer(node, Map.of("max.request.size", 2 << 20))) {
             ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("batches", 2, null, new byte[1_048_500]);
@@ -237,7 +237,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aPositionBeyondTheEndStaysVisibleWhileRecordsAreSkipped() {
         send("retried", 1, "skipped");
         awaitCommitted("retried", 1, 1);
@@ -257,7 +257,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void eachAttemptOfRetryHasItsOwnTransaction() {
         send("retried", 0, "flaky", "poison", "b");
 
@@ -266,7 +266,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void aRetryTopicReceivesTheRecordThroughTheOutbox() {
         send("delayed", 0, "flaky", "b");
 
@@ -276,7 +276,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void anOperatorsResetReplaysRecordsInBothKindsOfDatabase() {
         send("orders", 2, "r0", "r1");
         send("clustered", 0, "flaky", "r1");
@@ -294,7 +294,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    @LongTier
+    @SafetyTier
     void recordsTakeEffectOnceAndInOrderWhileInstancesJoinAndDie() throws Exception {
         int[] sent = {0};
         Runnable sendMore = () -> {
