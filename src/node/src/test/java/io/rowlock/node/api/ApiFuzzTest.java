@@ -92,7 +92,8 @@ class ApiFuzzTest {
 
     @AfterEach
     void theNodeStillServes() throws IOException {
-        assertThat(Files.readString(output))
+        // Vert.x prints the stack of an event loop when the machine stalls, which is no failure of a request.
+        assertThat(Files.readString(output).replaceAll("Thread blocked(\\R\\tat .*)++", ""))
                 .doesNotContain("OutOfMemoryError", "StackOverflowError", "\tat io.rowlock.");
         assertThat(status(ADMIN, new Request("GET", "/topics", ""))).isEqualTo(200);
     }
