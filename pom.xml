@@ -49,6 +49,7 @@
     <module>src/harness/browser</module>
     <module>src/harness/console</module>
     <module>src/harness/bench</module>
+    <module>src/harness/native-image</module>
   </modules>
 
   <properties>

@@ -27,9 +27,8 @@ record NativeExecutable(Path path) {
     static NativeExecutable at(String name) {
         Path path = ProjectLayout.root().resolve(name);
         if (!Files.isRegularFile(path) || !Files.isExecutable(path)) {
-            throw new IllegalArgumentException(
-                    PROPERTY + " names " + path
-                            + ", which is not an executable file: build it with 'mvn -Dnative -Dquickly -pl src/node -am package'");
+            throw new IllegalArgumentException(PROPERTY + " names " + path
+                    + ", which is not an executable file: build it with 'src/harness/native-image/check build'");
         }
         return new NativeExecutable(path);
     }

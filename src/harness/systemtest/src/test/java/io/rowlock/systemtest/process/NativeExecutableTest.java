@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the command line that starts a native executable of the node. */
 class NativeExecutableTest {
-    private final NativeExecutable executable = NativeExecutable.at("src/harness/systemtest/native-stand-in");
+    private final NativeExecutable executable = NativeExecutable.at(ServerProcess.java());
 
     @Test
     void passesMemoryLimitsAndPropertiesAndDropsHotSpotsTuning() {

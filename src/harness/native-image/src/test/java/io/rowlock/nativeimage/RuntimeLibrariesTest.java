@@ -1,0 +1,36 @@
+package io.rowlock.nativeimage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+class RuntimeLibrariesTest {
+
+    /** The compiler treats warnings as errors, so this also lints the C code. */
+    @Test
+    void providesEveryFunctionThatTheJdksLibrariesImportFromHotSpot(@TempDir Path directory) throws Exception {
+        assumeTrue(
+                Files.isExecutable(Path.of("/usr/bin/gcc")) || "true".equals(System.getenv("CI")),
+                "gcc is not installed");
+        Path jdk = Path.of(System.getProperty("java.home"));
+
+        new RuntimeLibraries(new Toolchain(Path.of("").toAbsolutePath(), jdk, directory))
+                .prepare(new BuildOptions(), directory);
+
+        String linked = Toolchain.run(List.of(
+                "env",
+                "LD_LIBRARY_PATH=" + directory,
+                "ldd",
+                "-r",
+                jdk.resolve("lib/libnio.so").toString()));
+        assertThat(linked).contains(directory.resolve("libjvm.so").toString()).doesNotContain("undefined symbol");
+    }
+}
