@@ -121,7 +121,9 @@ final class DynamicUses {
         if (target.equals("java.sql.Array.getArray") && call.getNext() instanceof TypeInsnNode cast) {
             // The JDBC driver creates the array by reflection.
             String array = Type.getObjectType(cast.desc).getClassName();
-            if (!array.equals("java.lang.Object[]")) {
+            if (array.equals("java.lang.Object[]")) {
+                findings.add(method + " reads an SQL array, and the test cannot tell its type");
+            } else {
                 requireReflection(method.toString(), array);
             }
         } else if (!code.contains(use.owner()) && !checkLookup(method, call, target)) {

@@ -44,6 +44,10 @@ class NativeImageTest {
             "io.rowlock.node.\\S+.trim calls \\S+getPlatformMBeanServer.*",
             // The field ExtendedOpenOption.DIRECT is registered.
             "io.rowlock.ports.RealDisk.openForDirectWrites calls java.lang.Class.getField,.*",
+            // Integer[], String[] and UUID[] are registered.
+            "io.rowlock.node.metadata.ChangeReader.addAll reads an SQL array.*",
+            // Long[][] is registered, and Long[] for an empty array.
+            "io.rowlock.node.share.ShareStateRows.\\S+ reads an SQL array.*",
             // A glob registers all parts of the script.
             "io.rowlock.sql.InstallScript.part calls \\S+getResourceAsStream.*",
             // A glob registers all files of the console.

@@ -185,6 +185,12 @@ final class Planted {
         }
     }
 
+    static final class UsesUntypedSqlArray {
+        static Object[] use(Array array) throws SQLException {
+            return (Object[]) array.getArray();
+        }
+    }
+
     static final class UsesSqlArray {
         static Double[] use(Array array) throws SQLException {
             return (Double[]) array.getArray();

@@ -95,6 +95,7 @@ class PlantedViolationsTest {
         "UsesJni, registered with jniAccessible",
         "UsesProxy, calls java.lang.reflect.Proxy.newProxyInstance",
         "UsesSqlArray, needs java.lang.Double[] registered",
+        "UsesUntypedSqlArray, reads an SQL array",
         "UsesEntityId, needs java.lang.Long[] registered",
         "UsesCommand, UsesCommand registered for reflection"
     })
