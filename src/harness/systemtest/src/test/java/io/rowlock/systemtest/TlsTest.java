@@ -69,7 +69,7 @@ class TlsTest {
             NodeHttp http = new NodeHttp(node);
             http.awaitPass("ready");
             assertThat(node.standardOutput())
-                    .contains("with TLS from BoringSSL")
+                    .contains(node.isNative() ? "a native executable has no BoringSSL" : "with TLS from BoringSSL")
                     .doesNotContain("login-failed");
 
             List<String> asAlice = List.of(

@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
+import io.quarkus.runtime.ImageMode;
 import io.rowlock.node.config.TlsSettings;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -77,6 +78,9 @@ record TlsContexts(
     }
 
     private @Nullable String boringSslObstacle(TlsMaterial material) {
+        if (ImageMode.current().isNativeImage()) {
+            return "a native executable has no BoringSSL";
+        }
         if (!OpenSsl.isAvailable()) {
             return "BoringSSL does not load (" + OpenSsl.unavailabilityCause() + ")";
         }
