@@ -312,6 +312,10 @@ class MetricsTest {
         while (panel.find()) {
             expressions.add(panel.group(1).replace("\\\"", "\""));
         }
+        if (cluster.processes().nodes().get(0).isNative()) {
+            // A native executable sends no notifications of its garbage collections.
+            expressions.removeIf(expression -> expression.contains("jvm_gc_pause_seconds"));
+        }
         assertThat(expressions).isNotEmpty().allSatisfy(expression -> check("the dashboard", expression));
     }
 
