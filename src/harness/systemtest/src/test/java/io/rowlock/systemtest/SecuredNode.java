@@ -37,7 +37,7 @@ final class SecuredNode implements AutoCloseable {
         assumeTrue(Target.current() == Target.ROWLOCK);
         TestCertificate authority = TestCertificate.authority("CN=authority");
         userPem = PemFiles.write(files.resolve(USER), authority, authority.issue("CN=" + USER));
-        issuer = new TokenIssuer();
+        issuer = new TokenIssuer(files.resolve("issuer.p12"));
         process = TestServers.node(
                 "secured", settings(PemFiles.write(files.resolve("node"), authority, authority.issue("CN=node"))));
     }

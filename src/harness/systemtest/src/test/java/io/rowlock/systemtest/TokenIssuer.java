@@ -2,11 +2,14 @@ package io.rowlock.systemtest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.rowlock.testkit.TestCertificate;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
@@ -17,13 +20,20 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import javax.net.ssl.SSLContext;
 
-/** An OAuth provider that signs tokens and serves its JWKS on the loopback address. */
+/** An OAuth provider that signs tokens and serves its JWKS over HTTPS on the loopback address. */
 final class TokenIssuer implements AutoCloseable {
     private final KeyPair keys;
-    private final HttpServer server;
+    private final HttpsServer server;
+    private final Path trustStore;
 
-    TokenIssuer() throws IOException, GeneralSecurityException {
+    /** @param trustStore the file that is written for the node, with the authority of the server's certificate */
+    TokenIssuer(Path trustStore) throws IOException, GeneralSecurityException {
+        TestCertificate authority = TestCertificate.authority("CN=authority of the issuer");
+        this.trustStore = TestCertificate.write(authority.trustStore(), trustStore);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(authority.issue("CN=issuer").keyManagers().getKeyManagers(), null, null);
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         keys = generator.generateKeyPair();
@@ -31,7 +41,8 @@ final class TokenIssuer implements AutoCloseable {
         byte[] jwks = "{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"1\",\"n\":\"%s\",\"e\":\"%s\"}]}"
                 .formatted(unsigned(key.getModulus()), unsigned(key.getPublicExponent()))
                 .getBytes(UTF_8);
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/jwks", exchange -> {
             try (exchange) {
                 exchange.sendResponseHeaders(200, jwks.length);
@@ -45,8 +56,12 @@ final class TokenIssuer implements AutoCloseable {
     Map<String, String> nodeSettings() {
         String prefix = "rowlock.broker.sasl.oauthbearer.";
         return Map.of(
+                "javax.net.ssl.trustStore",
+                trustStore.toString(),
+                "javax.net.ssl.trustStorePassword",
+                TestCertificate.PASSWORD,
                 prefix + "jwks.endpoint.url",
-                "http://127.0.0.1:" + server.getAddress().getPort() + "/jwks",
+                "https://127.0.0.1:" + server.getAddress().getPort() + "/jwks",
                 prefix + "expected.issuer",
                 "issuer",
                 prefix + "expected.audience",
