@@ -19,6 +19,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,15 +32,20 @@ class ExampleTest {
 
     private final HttpClient http = HttpClient.newHttpClient();
 
+    /** {@code -Drowlock.systemtest.native.SERVICE=PATH} starts a native executable instead of the service's jar. */
     private static RunningCommand start(String service, ServerProcess broker, String... options) {
-        return RunningCommand.start(Stream.of(
-                        Stream.of(
-                                ServerProcess.java(),
-                                "-Dmp.messaging.connector.rowlock.bootstrap.servers=" + broker.bootstrap()),
-                        Stream.of(options),
-                        Stream.of("-jar", ProjectLayout.exampleJar(service).toString()))
-                .flatMap(part -> part)
-                .toList());
+        String executable = System.getProperty("rowlock.systemtest.native." + service);
+        List<String> command = new ArrayList<>();
+        command.add(
+                executable == null
+                        ? ServerProcess.java()
+                        : ProjectLayout.root().resolve(executable).toString());
+        command.add("-Dmp.messaging.connector.rowlock.bootstrap.servers=" + broker.bootstrap());
+        command.addAll(List.of(options));
+        if (executable == null) {
+            command.addAll(List.of("-jar", ProjectLayout.exampleJar(service).toString()));
+        }
+        return RunningCommand.start(command);
     }
 
     /** A shop with a page that can be opened. */
