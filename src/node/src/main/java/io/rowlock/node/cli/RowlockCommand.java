@@ -94,7 +94,7 @@ public final class RowlockCommand implements Callable<Integer> {
             List<Object> commands,
             String... arguments) {
         CommandLine line = new CommandLine(new RowlockCommand());
-        commands.forEach(line::addSubcommand);
+        needed(commands, arguments).forEach(line::addSubcommand);
         line.setOut(out)
                 .setErr(err)
                 .setExpandAtFiles(false)
@@ -112,6 +112,17 @@ public final class RowlockCommand implements Callable<Integer> {
         }
         arrangeHelp(line);
         return line.execute(arguments);
+    }
+
+    /** Returns only the command that the first argument names, if any. Picocli is slow to read the options of all. */
+    private static List<Object> needed(List<Object> commands, String[] arguments) {
+        for (Object command : commands) {
+            if (arguments.length > 0
+                    && command.getClass().getAnnotation(Command.class).name().equals(arguments[0])) {
+                return List.of(command);
+            }
+        }
+        return commands;
     }
 
     /** Rejects arguments before a command's name, which the command would not see. */
