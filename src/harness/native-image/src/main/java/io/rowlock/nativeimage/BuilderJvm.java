@@ -88,22 +88,24 @@ final class BuilderJvm {
     /** Compiles {@code src/main/patches}, which has a directory for each module of which it replaces a class. */
     private List<String> patches() throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>();
-        for (Path module : list(Files.list(toolchain.module().resolve("src/main/patches")))) {
+        for (Path module : below(toolchain.module().resolve("src/main/patches"), 1)) {
             Path classes = toolchain.work().resolve("patches").resolve(module.getFileName());
             List<String> javac =
                     new ArrayList<>(List.of(toolchain.jdkTool("javac"), "-Werror", "-d", classes.toString()));
             javac.addAll(modulePath());
             javac.add("--patch-module=" + module.getFileName() + "=" + module);
-            list(Files.walk(module)).stream().filter(Files::isRegularFile).forEach(file -> javac.add(file.toString()));
+            below(module, Integer.MAX_VALUE).stream()
+                    .filter(Files::isRegularFile)
+                    .forEach(file -> javac.add(file.toString()));
             Toolchain.run(javac);
             arguments.add("--patch-module=" + module.getFileName() + "=" + classes);
         }
         return arguments;
     }
 
-    private static List<Path> list(Stream<Path> files) {
-        try (files) {
-            return files.toList();
+    private static List<Path> below(Path directory, int depth) throws IOException {
+        try (Stream<Path> files = Files.walk(directory, depth)) {
+            return files.skip(1).toList();
         }
     }
 }
