@@ -11,7 +11,7 @@
   <name>Rowlock</name>
   <description>A distributed, durable log for every Kafka client, coordinated by row locks in PostgreSQL</description>
 
-  <!-- A module may use only what its own pom lists: the directions are explained in docs/design/overview.md. -->
+  <!-- A module may use only what its own pom lists: the directions are explained in docs/design/modules.md. -->
   <modules>
     <module>src/bom</module>
     <module>src/ports</module>
@@ -20,6 +20,9 @@
     <module>src/net</module>
     <module>src/regex</module>
     <module>src/log</module>
+    <module>src/metadata</module>
+    <module>src/replica</module>
+    <module>src/coordinator</module>
     <module>src/broker</module>
     <module>src/sql</module>
     <module>src/schema</module>
@@ -28,6 +31,11 @@
     <module>src/client</module>
     <module>src/connector</module>
     <module>src/tracing</module>
+    <module>src/postgres</module>
+    <module>src/store</module>
+    <module>src/admin</module>
+    <module>src/cli</module>
+    <module>src/http</module>
     <module>src/node</module>
     <module>src/testcontainers</module>
     <module>src/quarkus/devservice</module>
@@ -89,6 +97,7 @@
     <exec-plugin.version>3.5.0</exec-plugin.version>
     <build-helper-plugin.version>3.6.0</build-helper-plugin.version>
     <japicmp-plugin.version>0.27.0</japicmp-plugin.version>
+    <antrun-plugin.version>3.1.0</antrun-plugin.version>
     <clean-plugin.version>3.4.0</clean-plugin.version>
     <spotless-plugin.version>3.11.0</spotless-plugin.version>
     <flatten-plugin.version>1.7.3</flatten-plugin.version>
@@ -153,6 +162,39 @@
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-log</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-metadata</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-metadata</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-replica</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-replica</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-coordinator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-coordinator</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
@@ -223,6 +265,31 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-tracing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-admin</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-http</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -659,6 +726,7 @@
       <properties>
         <exec.skip>true</exec.skip>
         <japicmp.skip>true</japicmp.skip>
+        <maven.antrun.skip>true</maven.antrun.skip>
         <maven.main.skip>true</maven.main.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <mdep.skip>true</mdep.skip>

@@ -72,6 +72,21 @@
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-coordinator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-replica</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-metadata</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
         <artifactId>rowlock-log</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -108,6 +123,11 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-schema</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
     </dependencies>

@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-broker</artifactId>
   <name>Rowlock :: broker</name>
-  <description>The engine: wire, APIs, partitions, cluster metadata</description>
+  <description>The engine: Kafka's wire protocol and APIs, security, the outbox relay, and the assembly of all parts</description>
 
   <properties>
     <test.forks>2</test.forks>
@@ -22,23 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-ports</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-protocol</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-net</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-log</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-regex</artifactId>
+      <artifactId>rowlock-coordinator</artifactId>
     </dependency>
     <!-- Only OAUTHBEARER needs it. The node includes it; the embedded broker does not. -->
     <dependency>
@@ -50,7 +34,7 @@
 
   <build>
     <plugins>
-      <!-- The contract suites, for whoever has an implementation to prove. -->
+      <!-- The fixtures and contract suites, for the tests of other modules. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
@@ -78,6 +62,24 @@
         <dependency>
           <groupId>io.rowlock</groupId>
           <artifactId>rowlock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rowlock</groupId>
+          <artifactId>rowlock-metadata</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rowlock</groupId>
+          <artifactId>rowlock-replica</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.rowlock</groupId>
+          <artifactId>rowlock-coordinator</artifactId>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -129,7 +129,7 @@
               <!-- The next compilation clears its own directory first. -->
               <generatedSourcesDirectory>${project.build.directory}/generated-sources/attributes</generatedSourcesDirectory>
               <includes>
-                <include>io/rowlock/connector/config/ConnectorAttributes.java</include>
+                <include>io/rowlock/connector/attribute/ConnectorAttributes.java</include>
               </includes>
               <compilerArgs combine.self="override"/>
               <annotationProcessorPaths combine.self="override">

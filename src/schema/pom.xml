@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-schema</artifactId>
   <name>Rowlock :: schema formats</name>
-  <description>Parses, compares and decodes Avro, Protobuf and JSON Schema; no I/O</description>
+  <description>Parses, compares, decodes and encodes Avro, Protobuf and JSON Schema; no I/O</description>
 
   <dependencies>
     <dependency>

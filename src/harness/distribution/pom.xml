@@ -12,13 +12,25 @@
 
   <artifactId>rowlock-distribution</artifactId>
   <name>Rowlock :: distribution</name>
-  <description>Tests that publish the libraries and use them from projects outside the checkout</description>
+  <description>Tests that use the archive and the published libraries outside the checkout</description>
 
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-testkit</artifactId>
       <scope>test</scope>
+    </dependency>
+    <!-- Only for the build order: the tests unpack its archive. -->
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-node</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -87,6 +87,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>com.tngtech.archunit</groupId>
+          <artifactId>archunit-junit5</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.rowlock</groupId>
           <artifactId>rowlock-testkit</artifactId>
           <scope>test</scope>

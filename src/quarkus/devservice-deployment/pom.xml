@@ -12,7 +12,7 @@
 
   <artifactId>quarkus-rowlock-devservice-deployment</artifactId>
   <name>Rowlock :: Quarkus :: Dev Service :: deployment</name>
-  <description>Starts and shares the embedded broker in dev mode and tests</description>
+  <description>Starts and shares the embedded broker, and starts PostgreSQL, in dev mode and tests</description>
 
   <dependencies>
     <dependency>
@@ -30,6 +30,14 @@
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-registry</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-postgres</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-datasource-deployment-spi</artifactId>
     </dependency>
     <dependency>
       <groupId>io.quarkus</groupId>

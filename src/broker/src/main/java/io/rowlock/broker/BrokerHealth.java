@@ -1,10 +1,12 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.replication.PeerReachability;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.net.tls.TlsProbe;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.message.ApiVersionsRequest;
@@ -13,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ public final class BrokerHealth {
     private final BooleanSupplier fenced;
     private final Vertx vertx;
     private final PeerNetwork network;
-    private final List<RunningBroker.Address> listeners;
+    private final List<ListenerAddress> listeners;
 
     /**
      * @param fenced whether this node is fenced and cannot register again yet
@@ -47,7 +48,7 @@ public final class BrokerHealth {
             BooleanSupplier fenced,
             Vertx vertx,
             PeerNetwork network,
-            List<RunningBroker.Address> listeners) {
+            List<ListenerAddress> listeners) {
         this.threads = threads;
         this.reachability = reachability;
         this.catchingUp = catchingUp;
@@ -82,13 +83,13 @@ public final class BrokerHealth {
      */
     public CompletionStage<@Nullable String> unresponsiveListener() {
         CompletableFuture<@Nullable String> result = CompletableFuture.completedFuture(null);
-        for (RunningBroker.Address listener : listeners) {
+        for (ListenerAddress listener : listeners) {
             result = result.thenCombine(probe(listener), (first, second) -> first == null ? second : first);
         }
         return result;
     }
 
-    private CompletableFuture<@Nullable String> probe(RunningBroker.Address listener) {
+    private CompletableFuture<@Nullable String> probe(ListenerAddress listener) {
         String host = WILDCARD_HOSTS.contains(listener.host()) ? "localhost" : listener.host();
         CompletionStage<?> probe = listener.security().protocol().usesTls()
                 ? TlsProbe.run(vertx, host, listener.port(), PROBE_TIMEOUT)
@@ -96,7 +97,7 @@ public final class BrokerHealth {
         return probe.handle((response, failure) -> failure == null
                         ? null
                         : "the listener " + listener.name() + " does not respond: "
-                                + reason(failure).getMessage())
+                                + Stages.cause(failure).getMessage())
                 .toCompletableFuture();
     }
 
@@ -104,9 +105,5 @@ public final class BrokerHealth {
         return connection
                 .send(ApiKey.API_VERSIONS, ApiKey.API_VERSIONS.lowestVersion(), new ApiVersionsRequest(), PROBE_TIMEOUT)
                 .whenComplete((response, failure) -> connection.close());
-    }
-
-    private static Throwable reason(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

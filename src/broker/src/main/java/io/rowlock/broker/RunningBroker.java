@@ -1,15 +1,20 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerLease;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.BrokerThreads;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.PeerReachability;
-import io.rowlock.broker.security.AuthorizationMode;
-import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.broker.stats.NodeStats;
@@ -72,28 +77,7 @@ public final class RunningBroker {
      * @param metadata contains the node's registration, or will once it is started
      */
     public record Dependencies(
-            Vertx vertx, LogDirectory directory, Broker.Stores stores, Membership membership, MetadataCache metadata) {}
-
-    /**
-     * The address of a listener.
-     *
-     * @param name the listener's name in the registration
-     * @param outgoingTls only for the peer listener: how this node connects to peer listeners that use TLS
-     */
-    public record Address(
-            String name,
-            String host,
-            int port,
-            ListenerSecurity security,
-            @Nullable ClientTls outgoingTls) {
-        public Address(String name, String host, int port, ListenerSecurity security) {
-            this(name, host, port, security, null);
-        }
-
-        public Address(String name, String host, int port) {
-            this(name, host, port, ListenerSecurity.PLAINTEXT);
-        }
-    }
+            Vertx vertx, LogDirectory directory, BrokerStores stores, Membership membership, MetadataCache metadata) {}
 
     private final List<AutoCloseable> threads = new ArrayList<>();
     private final List<KafkaListener> listeners = new ArrayList<>();
@@ -109,7 +93,8 @@ public final class RunningBroker {
     private final PeerReachability reachability;
     private @Nullable IsolationMonitor isolationMonitor;
 
-    private RunningBroker(Broker.Config config, Broker.Ports ports, Dependencies dependencies, List<Address> clients) {
+    private RunningBroker(
+            BrokerConfig config, BrokerPorts ports, Dependencies dependencies, List<ListenerAddress> clients) {
         this.dependencies = dependencies;
         BrokerThreads workers =
                 threads(config, gate.guard(new CallerLoopScheduler(dependencies.vertx(), ports.scheduler())));
@@ -117,12 +102,12 @@ public final class RunningBroker {
                 ports.clock(), ports.scheduler(), VertxInternals.eventLoops(dependencies.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
-                new Broker.Ports(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),
+                new BrokerPorts(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),
                 workers,
                 dependencies.directory(),
                 dependencies.stores(),
                 dependencies.metadata(),
-                Broker.Lease.of(dependencies.membership()));
+                BrokerLease.of(dependencies.membership()));
         this.relays = new RunningRelays(broker, RunningBroker::uncaught);
         this.reachability = new PeerReachability(
                 config.nodeId(),
@@ -145,12 +130,12 @@ public final class RunningBroker {
                 clients);
     }
 
-    private TcpPeerNetwork network(Broker.Config config, Broker.Ports ports, String clientId) {
+    private TcpPeerNetwork network(BrokerConfig config, BrokerPorts ports, String clientId) {
         return new TcpPeerNetwork(
                 dependencies.vertx(), ports.clock(), FetcherLimits.responseBytesMax(config.settings()), clientId);
     }
 
-    private PeerNetwork peerNetwork(Broker.Config config, Broker.Ports ports, @Nullable ClientTls tls) {
+    private PeerNetwork peerNetwork(BrokerConfig config, BrokerPorts ports, @Nullable ClientTls tls) {
         TcpPeerNetwork tcp = network(config, ports, "rowlock-node-" + config.nodeId());
         return new RegisteredProtocolNetwork(
                 tcp, tls == null ? null : tcp.withTls(tls), dependencies.metadata()::image);
@@ -205,11 +190,11 @@ public final class RunningBroker {
      * @throws io.rowlock.net.server.ListenException if an address cannot be listened on
      */
     public static RunningBroker start(
-            Broker.Config config,
-            Broker.Ports ports,
+            BrokerConfig config,
+            BrokerPorts ports,
             Dependencies dependencies,
-            List<Address> peers,
-            List<Address> clients)
+            List<ListenerAddress> peers,
+            List<ListenerAddress> clients)
             throws Exception {
         RunningBroker started = new RunningBroker(config, ports, dependencies, clients);
         try {
@@ -221,7 +206,8 @@ public final class RunningBroker {
         return started;
     }
 
-    private void serve(Broker.Config config, Broker.Ports ports, List<Address> peers, List<Address> clients)
+    private void serve(
+            BrokerConfig config, BrokerPorts ports, List<ListenerAddress> peers, List<ListenerAddress> clients)
             throws Exception {
         Vertx vertx = dependencies.vertx();
         Membership member = dependencies.membership();
@@ -233,9 +219,10 @@ public final class RunningBroker {
                     "A listener authenticates, but the node's registration does not declare it");
         }
         broker.stats().readFrom(this::read);
+        broker.stats().traffic().start(gate.guard(ports.scheduler()));
         broker.start();
         // Peers may connect as soon as they see the registration, and they treat a refused connection as a crash.
-        for (Address peer : peers) {
+        for (ListenerAddress peer : peers) {
             peerListeners.add(open(broker.peerListener(vertx, peer)));
         }
         if (!peers.isEmpty()) {
@@ -253,7 +240,7 @@ public final class RunningBroker {
         }
         watch.start();
         List<KafkaListener> toClients = new ArrayList<>();
-        for (Address client : clients) {
+        for (ListenerAddress client : clients) {
             toClients.add(open(broker.listener(vertx, client)));
         }
         IsolationMonitor watching = new IsolationMonitor(
@@ -286,7 +273,7 @@ public final class RunningBroker {
         }
     }
 
-    private BrokerThreads threads(Broker.Config config, Scheduler shortTimers) {
+    private BrokerThreads threads(BrokerConfig config, Scheduler shortTimers) {
         int processors = config.eventLoops();
         List<OwnerExecutor> owners = new ArrayList<>();
         for (int i = 0; i < Math.max(1, processors / 2); i++) {
@@ -305,7 +292,7 @@ public final class RunningBroker {
                 pool("rowlock-journal-upkeep", Journal.UPKEEP_THREADS),
                 pool("rowlock-disk", config.diskThreads()),
                 pool("rowlock-reader", Math.max(4, processors)),
-                pool("rowlock-opener", processors),
+                pool("rowlock-validator", processors),
                 pool("rowlock-watcher", 1),
                 cleaners,
                 pool("rowlock-login", Math.max(1, processors / 4)),

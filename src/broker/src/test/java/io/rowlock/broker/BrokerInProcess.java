@@ -1,6 +1,12 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.api.configs.MapLogLevels;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerLease;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.BrokerThreads;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -10,9 +16,9 @@ import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.gateway.BrokerGateway;
-import io.rowlock.broker.group.store.GroupStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.stats.NodeStats;
@@ -77,13 +83,13 @@ public final class BrokerInProcess implements AutoCloseable {
     /** With groups that are gone when it ends. */
     BrokerInProcess(Path data, InMemoryMetadataStore store, Durability durability, Map<String, String> settings)
             throws IOException {
-        this(data, store, new InMemoryGroupStore(store, new SystemClock()), durability, settings);
+        this(data, store, new InMemoryCoordinatorStore(store, new SystemClock()), durability, settings);
     }
 
     BrokerInProcess(
             Path data,
             InMemoryMetadataStore store,
-            GroupStore groupStore,
+            CoordinatorStore groupStore,
             Durability durability,
             Map<String, String> settings)
             throws IOException {
@@ -94,16 +100,16 @@ public final class BrokerInProcess implements AutoCloseable {
      * What a node derives from its size.
      *
      * @param logLinesMax how many lines a minute tell of what clients do wrong
-     * @param fetchNotesBytesMax what fetch sessions may take of the heap
+     * @param fetchSessionBytesMax what fetch sessions may take of the heap
      */
-    public record Bounds(int logLinesMax, long fetchNotesBytesMax) {}
+    public record Bounds(int logLinesMax, long fetchSessionBytesMax) {}
 
     /** On a disk and with bounds of the caller's choice. */
     public BrokerInProcess(
             Disk disk,
             Path data,
             InMemoryMetadataStore store,
-            GroupStore groupStore,
+            CoordinatorStore groupStore,
             Durability durability,
             Map<String, String> settings,
             Bounds bounds)
@@ -131,7 +137,7 @@ public final class BrokerInProcess implements AutoCloseable {
                 new RealDisk(),
                 data,
                 store,
-                new InMemoryGroupStore(store, new SystemClock()),
+                new InMemoryCoordinatorStore(store, new SystemClock()),
                 Durability.ASYNC,
                 settings,
                 new Bounds(20, 64 << 20),
@@ -143,7 +149,7 @@ public final class BrokerInProcess implements AutoCloseable {
             int nodeId,
             Path data,
             InMemoryMetadataStore store,
-            GroupStore groupStore,
+            CoordinatorStore groupStore,
             Durability durability,
             Map<String, String> settings)
             throws IOException {
@@ -166,7 +172,7 @@ public final class BrokerInProcess implements AutoCloseable {
             Disk disk,
             Path data,
             InMemoryMetadataStore store,
-            GroupStore groupStore,
+            CoordinatorStore groupStore,
             Durability durability,
             Map<String, String> settings,
             Bounds bounds,
@@ -194,8 +200,8 @@ public final class BrokerInProcess implements AutoCloseable {
                 new Heard());
         Wait.result(membership.join());
         broker = new Broker(
-                new Broker.Config(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2),
-                new Broker.Ports(clock, timers, random, logLevels),
+                new BrokerConfig(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2),
+                new BrokerPorts(clock, timers, random, logLevels),
                 new BrokerThreads(
                         List.copyOf(owners),
                         timers,
@@ -210,15 +216,15 @@ public final class BrokerInProcess implements AutoCloseable {
                         logins,
                         workers),
                 directory,
-                new Broker.Stores(store, groupStore, store),
+                new BrokerStores(store, groupStore, store),
                 metadata,
-                Broker.Lease.of(membership),
+                BrokerLease.of(membership),
                 new BoundedLog(
                         System.getLogger(KafkaListener.class.getName()),
                         clock,
                         bounds.logLinesMax(),
                         Duration.ofMinutes(1)),
-                bounds.fetchNotesBytesMax());
+                bounds.fetchSessionBytesMax());
         broker.start();
         network = new PartitionableNetwork(
                 broker.authenticated(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId)));
@@ -234,7 +240,7 @@ public final class BrokerInProcess implements AutoCloseable {
         metadata.start();
         Wait.result(broker.awaitServed(membership.registered().version()));
         Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
-        listener = broker.listener(vertx, new RunningBroker.Address("client", "127.0.0.1", port, security));
+        listener = broker.listener(vertx, new ListenerAddress("client", "127.0.0.1", port, security));
         clientReservation.close();
         Wait.result(listener.start());
     }
@@ -275,7 +281,7 @@ public final class BrokerInProcess implements AutoCloseable {
     }
 
     private int openPeerListener(int wanted) {
-        peerListener = broker.peerListener(vertx, new RunningBroker.Address("peer", "127.0.0.1", wanted));
+        peerListener = broker.peerListener(vertx, new ListenerAddress("peer", "127.0.0.1", wanted));
         return Wait.result(peerListener.start());
     }
 

@@ -4,10 +4,10 @@ import static io.rowlock.broker.SecuredBroker.allow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.ConsumerGroupDescribeRequest;
 import io.rowlock.protocol.message.ConsumerGroupDescribeResponse;
 import io.rowlock.protocol.message.ConsumerGroupDescribeResponse.DescribedGroup;

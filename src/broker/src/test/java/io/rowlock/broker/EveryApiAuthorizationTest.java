@@ -3,14 +3,14 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.PatternType;
-import io.rowlock.broker.security.acl.Permission;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;

@@ -3,7 +3,7 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.ports.SystemClock;
@@ -44,7 +44,7 @@ class FetchMemoryTest {
                 new SimDisk(1),
                 Path.of("/data"),
                 store,
-                new InMemoryGroupStore(store, new SystemClock()),
+                new InMemoryCoordinatorStore(store, new SystemClock()),
                 Durability.ASYNC,
                 Map.of(),
                 new BrokerInProcess.Bounds(20, PARTITIONS_MAX * 512L));

@@ -3,7 +3,7 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
@@ -45,7 +45,7 @@ class GroupsTest {
     Path data;
 
     private final InMemoryMetadataStore metadata = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
-    private final InMemoryGroupStore groups = new InMemoryGroupStore(metadata, new SystemClock());
+    private final InMemoryCoordinatorStore groups = new InMemoryCoordinatorStore(metadata, new SystemClock());
 
     private BrokerInProcess start() throws Exception {
         return new BrokerInProcess(

@@ -1,22 +1,22 @@
 package io.rowlock.broker;
 
-import static io.rowlock.broker.security.acl.AclOperation.ALTER;
-import static io.rowlock.broker.security.acl.AclOperation.ALTER_CONFIGS;
-import static io.rowlock.broker.security.acl.AclOperation.CREATE;
-import static io.rowlock.broker.security.acl.AclOperation.DELETE;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE_CONFIGS;
-import static io.rowlock.broker.security.acl.AclOperation.IDEMPOTENT_WRITE;
-import static io.rowlock.broker.security.acl.AclOperation.READ;
-import static io.rowlock.broker.security.acl.AclOperation.WRITE;
+import static io.rowlock.protocol.acl.AclOperation.ALTER;
+import static io.rowlock.protocol.acl.AclOperation.ALTER_CONFIGS;
+import static io.rowlock.protocol.acl.AclOperation.CREATE;
+import static io.rowlock.protocol.acl.AclOperation.DELETE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE_CONFIGS;
+import static io.rowlock.protocol.acl.AclOperation.IDEMPOTENT_WRITE;
+import static io.rowlock.protocol.acl.AclOperation.READ;
+import static io.rowlock.protocol.acl.AclOperation.WRITE;
 
 import io.rowlock.broker.group.streams.StreamsRequests;
 import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.Permission;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.AlterClientQuotasRequest;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest;

@@ -3,7 +3,7 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
-import io.rowlock.broker.group.store.GroupSlots;
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.wait.Wait;
@@ -114,7 +114,7 @@ class RestoredTransactionsTest {
         send("a", "later").commitTransaction();
 
         topics.forEach(topic -> assertThat(readUntil(topic, "later")).containsExactly("committed", "later"));
-        assertThat(Wait.result(cluster.groups.transactions().load(Set.of(GroupSlots.of("a")))))
+        assertThat(Wait.result(cluster.groups.transactions().load(Set.of(CoordinatorSlots.of("a")))))
                 .singleElement()
                 .matches(row -> row.producer().producerId() >= cluster.store.producerIdFloor());
     }

@@ -3,6 +3,10 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.api.configs.MapLogLevels;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -16,7 +20,7 @@ import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
@@ -63,7 +67,7 @@ class RollingRestartTest {
     private final SystemScheduler scheduler = new SystemScheduler("timers", uncaught::add);
     private final Vertx vertx = Vertx.vertx();
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(clock, random);
-    private final InMemoryGroupStore groups = new InMemoryGroupStore(store, clock);
+    private final InMemoryCoordinatorStore groups = new InMemoryCoordinatorStore(store, clock);
     private final Map<Integer, TestNode> running = new ConcurrentHashMap<>();
 
     /** One process of a node. Each has new ports, as a replaced pod has a new address. */
@@ -97,12 +101,12 @@ class RollingRestartTest {
             metadata.start();
             Wait.result(metadata.awaitVersion(membership.registered().version()));
             broker = RunningBroker.start(
-                    new Broker.Config(id, Durability.ASYNC, 0, BrokerSettings.of(settings), 1),
-                    new Broker.Ports(clock, scheduler, random, new MapLogLevels()),
+                    new BrokerConfig(id, Durability.ASYNC, 0, BrokerSettings.of(settings), 1),
+                    new BrokerPorts(clock, scheduler, random, new MapLogLevels()),
                     new RunningBroker.Dependencies(
-                            vertx, directory, new Broker.Stores(store, groups, store), membership, metadata),
-                    List.of(new RunningBroker.Address("peer", HOST, peerPort)),
-                    List.of(new RunningBroker.Address("client", HOST, clientPort)));
+                            vertx, directory, new BrokerStores(store, groups, store), membership, metadata),
+                    List.of(new ListenerAddress("peer", HOST, peerPort)),
+                    List.of(new ListenerAddress("client", HOST, clientPort)));
         }
     }
 

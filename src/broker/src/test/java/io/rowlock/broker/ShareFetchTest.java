@@ -14,9 +14,9 @@ import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
-import io.rowlock.broker.group.store.GroupSlots;
-import io.rowlock.broker.group.store.SharePartitionKey;
-import io.rowlock.broker.group.store.ShareState;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareState;
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
@@ -106,7 +106,7 @@ class ShareFetchTest {
 
     /** Repeats the write if the group's slot has just moved. */
     private void resetTo(long offset) {
-        int slot = GroupSlots.of(group);
+        int slot = CoordinatorSlots.of(group);
         Wait.until("the start offset is set", () -> {
             long epoch = Wait.result(cluster.groups.slotHolders()).get(slot).epoch();
             return Wait.result(cluster.groups.shares().setStartOffsets(Map.of(slot, epoch), Map.of(key, offset)))

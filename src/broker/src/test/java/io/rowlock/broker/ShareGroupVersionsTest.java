@@ -1,13 +1,13 @@
 package io.rowlock.broker;
 
 import static io.rowlock.broker.SecuredBroker.allow;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.AlterShareGroupOffsetsResponse;
 import io.rowlock.protocol.message.DeleteShareGroupOffsetsResponse;
 import io.rowlock.protocol.message.DescribeShareGroupOffsetsResponse;

@@ -8,16 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.group.streams.StreamsRequests;
 import io.rowlock.broker.group.streams.StreamsStatus;
 import io.rowlock.broker.partition.storage.Durability;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.JoinGroupRequest;
 import io.rowlock.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.rowlock.protocol.message.JoinGroupResponse;
@@ -200,7 +200,7 @@ class StreamsGroupApisTest extends GroupApisFixture {
     @Test
     void aMemberRetainsItsTasksThroughARestartOfTheNode(@TempDir Path data) throws IOException {
         InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
-        InMemoryGroupStore stored = new InMemoryGroupStore(store, new SystemClock());
+        InMemoryCoordinatorStore stored = new InMemoryCoordinatorStore(store, new SystemClock());
         Map<String, String> settings = Map.of("group.streams.initial.rebalance.delay.ms", "0");
         StreamsGroupHeartbeatResponse joined;
         try (BrokerInProcess node = new BrokerInProcess(data, store, stored, Durability.ASYNC, settings);

@@ -1,6 +1,6 @@
 package io.rowlock.client;
 
-import io.rowlock.client.internal.network.BrokerAddress;
+import io.rowlock.client.admin.BrokerAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.producer.Partitioner;
 import io.rowlock.client.internal.producer.Sender;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -18,6 +19,11 @@ public final class Producer {
 
     Producer(Sender sender) {
         this.sender = sender;
+    }
+
+    /** Returns the partition that gets a record with this key and without a partition, here and in Kafka's Java client. */
+    public static int partitionForKey(byte[] key, int partitions) {
+        return Partitioner.partitionForKey(key, partitions);
     }
 
     /**

@@ -1,14 +1,12 @@
 package io.rowlock.client;
 
 import io.netty.channel.EventLoop;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.consumer.StartSpec;
 import io.rowlock.client.internal.metadata.ClientMetadata;
-import io.rowlock.client.internal.network.ApiRange;
-import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.ConnectionPool;
-import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.client.internal.producer.Sender;
 import io.rowlock.client.internal.share.ShareConsumerLoop;
 import io.rowlock.client.internal.transaction.TransactionManager;
@@ -26,7 +24,6 @@ import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
-import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.TimestampType;
 import io.smallrye.mutiny.Uni;
@@ -38,7 +35,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -278,14 +274,6 @@ public final class RowlockClient {
                     value,
                     headers,
                     deliveryCount);
-        }
-
-        @Override
-        public <R extends ApiMessage> CompletionStage<R> send(
-                RowlockClient client, BrokerAddress address, ApiRange api, ApiMessage request, Class<R> type) {
-            return client.loop.call(() -> client.connections
-                    .get(address, ConnectionTag.SHARED)
-                    .send(api, request, type, client.config.requestTimeout()));
         }
 
         @Override

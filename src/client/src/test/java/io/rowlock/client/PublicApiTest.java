@@ -36,7 +36,7 @@ class PublicApiTest {
     @ArchTest
     static final ArchRule theApiExposesNoInternalType = classes()
             .that()
-            .resideInAnyPackage(ROOT, ROOT + ".share")
+            .resideInAnyPackage(ROOT, ROOT + ".share", ROOT + ".admin", ROOT + ".wire")
             .and()
             .arePublic()
             .should(exposeNoInternalType());

@@ -1,7 +1,10 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.Broker;
 import io.rowlock.broker.RunningBroker;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -136,26 +139,26 @@ final class BrokerRuntime implements AutoCloseable {
         }
 
         RunningBroker started = RunningBroker.start(
-                new Broker.Config(NODE_ID, Durability.ASYNC, 0, settings, EVENT_LOOPS),
-                new Broker.Ports(clock, scheduler, random, new NoLogLevels()),
+                new BrokerConfig(NODE_ID, Durability.ASYNC, 0, settings, EVENT_LOOPS),
+                new BrokerPorts(clock, scheduler, random, new NoLogLevels()),
                 new RunningBroker.Dependencies(
-                        vertx, directory, new Broker.Stores(store, storage.groups(store), store), membership, metadata),
+                        vertx, directory, new BrokerStores(store, storage.groups(store), store), membership, metadata),
                 List.of(),
                 listeners());
         parts.add(started::stop);
         return started;
     }
 
-    private List<RunningBroker.Address> listeners() {
-        RunningBroker.Address client = new RunningBroker.Address(LISTENER, HOST, port, security.listener());
+    private List<ListenerAddress> listeners() {
+        ListenerAddress client = new ListenerAddress(LISTENER, HOST, port, security.listener());
         return admin == null
                 ? List.of(client)
-                : List.of(client, new RunningBroker.Address(AdminListener.NAME, HOST, admin.port(), admin.security()));
+                : List.of(client, new ListenerAddress(AdminListener.NAME, HOST, admin.port(), admin.security()));
     }
 
     private NodeRegistration registration(LogDirectory directory) {
         Map<String, Endpoint> endpoints = new HashMap<>();
-        for (RunningBroker.Address each : listeners()) {
+        for (ListenerAddress each : listeners()) {
             endpoints.put(
                     each.name(),
                     new Endpoint(HOST, each.port(), each.security().protocol().name()));

@@ -1,13 +1,13 @@
 package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.broker.group.store.PendingOffset;
-import io.rowlock.broker.group.store.ProducerEpochs;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.transaction.PendingOffset;
+import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionState;
 import io.rowlock.ports.Disk;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -32,12 +32,12 @@ final class OffsetsFile {
         this.file = new SnapshotFile(disk, root.resolve(NAME));
     }
 
-    InMemoryGroupStore.Contents read() throws IOException {
-        return file.read(new InMemoryGroupStore.Contents(List.of(), List.of(), List.of(), 0), in -> {
+    InMemoryCoordinatorStore.Contents read() throws IOException {
+        return file.read(new InMemoryCoordinatorStore.Contents(List.of(), List.of(), List.of(), 0), in -> {
             List<OffsetCommit> offsets = list(in, OffsetsFile::offset);
             return in.available() == 0
-                    ? new InMemoryGroupStore.Contents(offsets, List.of(), List.of(), 0)
-                    : new InMemoryGroupStore.Contents(
+                    ? new InMemoryCoordinatorStore.Contents(offsets, List.of(), List.of(), 0)
+                    : new InMemoryCoordinatorStore.Contents(
                             offsets, list(in, OffsetsFile::transaction), list(in, OffsetsFile::pending), in.readLong());
         });
     }
@@ -81,7 +81,7 @@ final class OffsetsFile {
         return state;
     }
 
-    void write(InMemoryGroupStore.Contents contents) throws IOException {
+    void write(InMemoryCoordinatorStore.Contents contents) throws IOException {
         file.write(out -> {
             out.writeInt(contents.offsets().size());
             for (OffsetCommit offset : contents.offsets()) {

@@ -1,21 +1,21 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.cluster.store.WriteMark;
-import io.rowlock.broker.group.store.CommittedOffset;
-import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupStore;
-import io.rowlock.broker.group.store.GroupWrite;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.broker.group.store.RestoredTransaction;
-import io.rowlock.broker.group.store.ShareStateStore;
-import io.rowlock.broker.group.store.SlotGrant;
-import io.rowlock.broker.group.store.SlotHolder;
-import io.rowlock.broker.group.store.StoredGroup;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionStore;
-import io.rowlock.broker.group.store.TransactionalOffsets;
+import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.GroupWrite;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.group.StoredGroup;
+import io.rowlock.broker.coordinator.store.share.ShareStateStore;
+import io.rowlock.broker.coordinator.store.slot.SlotGrant;
+import io.rowlock.broker.coordinator.store.slot.SlotHolder;
+import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
+import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -29,14 +29,15 @@ import java.util.function.Supplier;
  * An in-memory group store that writes offsets and transactions to a file before it acknowledges them. Members are not
  * persisted, and rejoin after a restart.
  */
-final class PersistentGroupStore implements GroupStore, TransactionStore {
+final class PersistentGroupStore implements CoordinatorStore, TransactionStore {
 
-    private final InMemoryGroupStore memory;
+    private final InMemoryCoordinatorStore memory;
     private final OffsetsFile file;
     private final ShareStateStore shares;
 
     /** Loads the files into {@code memory}. */
-    PersistentGroupStore(InMemoryGroupStore memory, OffsetsFile file, ShareStateFile shareFile) throws IOException {
+    PersistentGroupStore(InMemoryCoordinatorStore memory, OffsetsFile file, ShareStateFile shareFile)
+            throws IOException {
         this.shares = new PersistentShareStateStore(memory, shareFile);
         this.memory = memory;
         this.file = file;
@@ -90,7 +91,7 @@ final class PersistentGroupStore implements GroupStore, TransactionStore {
 
     @Override
     public CompletionStage<Set<Integer>> write(
-            Map<Integer, Long> held, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed) {
+            Map<Integer, Long> held, List<TransactionSnapshot> transactions, WriteSequence mark, long confirmed) {
         return persisting(() -> memory.transactions().write(held, transactions, mark, confirmed));
     }
 

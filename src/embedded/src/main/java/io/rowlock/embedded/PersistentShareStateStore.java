@@ -1,9 +1,9 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.InMemoryShareStateStore;
-import io.rowlock.broker.group.store.SharePartitionKey;
-import io.rowlock.broker.group.store.ShareStateStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.memory.InMemoryShareStateStore;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareStateStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 
 /** An in-memory share state store that writes each change to a file before it acknowledges it. */
 final class PersistentShareStateStore implements ShareStateStore {
-    private final InMemoryGroupStore lock;
+    private final InMemoryCoordinatorStore lock;
     private final InMemoryShareStateStore memory;
     private final ShareStateFile file;
 
     /** Loads the file into {@code groups}. */
-    PersistentShareStateStore(InMemoryGroupStore groups, ShareStateFile file) throws IOException {
+    PersistentShareStateStore(InMemoryCoordinatorStore groups, ShareStateFile file) throws IOException {
         this.lock = groups;
         this.memory = groups.shares();
         this.file = file;

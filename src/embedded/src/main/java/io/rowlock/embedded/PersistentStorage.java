@@ -3,8 +3,8 @@ package io.rowlock.embedded;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.GroupStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.DirectoryLockedException;
 import io.rowlock.log.directory.ForeignDirectories;
@@ -79,7 +79,7 @@ final class PersistentStorage implements Storage {
     }
 
     @Override
-    public GroupStore groups(InMemoryMetadataStore cluster) throws IOException {
-        return new PersistentGroupStore(new InMemoryGroupStore(cluster, clock), offsetsFile, shareStateFile);
+    public CoordinatorStore groups(InMemoryMetadataStore cluster) throws IOException {
+        return new PersistentGroupStore(new InMemoryCoordinatorStore(cluster, clock), offsetsFile, shareStateFile);
     }
 }

@@ -1,9 +1,9 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.group.store.SharePartitionKey;
-import io.rowlock.broker.group.store.ShareState;
-import io.rowlock.broker.group.store.ShareState.Range;
-import io.rowlock.broker.group.store.ShareState.RecordState;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareState;
+import io.rowlock.broker.coordinator.store.share.ShareState.Range;
+import io.rowlock.broker.coordinator.store.share.ShareState.RecordState;
 import io.rowlock.ports.Disk;
 import java.io.DataInputStream;
 import java.io.IOException;

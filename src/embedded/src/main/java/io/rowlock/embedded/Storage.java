@@ -2,7 +2,7 @@ package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.GroupStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.log.directory.LogDirectory;
 import java.io.IOException;
 
@@ -17,5 +17,5 @@ interface Storage {
     /** Subscribes to metadata changes, ahead of the broker's own listeners. */
     void persistChangesOf(MetadataCache metadata);
 
-    GroupStore groups(InMemoryMetadataStore cluster) throws IOException;
+    CoordinatorStore groups(InMemoryMetadataStore cluster) throws IOException;
 }

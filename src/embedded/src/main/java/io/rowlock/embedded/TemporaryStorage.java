@@ -2,8 +2,8 @@ package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.GroupStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.ports.Clock;
@@ -41,7 +41,7 @@ final class TemporaryStorage implements Storage {
     public void persistChangesOf(MetadataCache metadata) {}
 
     @Override
-    public GroupStore groups(InMemoryMetadataStore cluster) {
-        return new InMemoryGroupStore(cluster, clock);
+    public CoordinatorStore groups(InMemoryMetadataStore cluster) {
+        return new InMemoryCoordinatorStore(cluster, clock);
     }
 }

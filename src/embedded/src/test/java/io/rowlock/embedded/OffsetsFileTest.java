@@ -3,13 +3,13 @@ package io.rowlock.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.broker.group.store.PendingOffset;
-import io.rowlock.broker.group.store.ProducerEpochs;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.transaction.PendingOffset;
+import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionState;
 import io.rowlock.ports.RealDisk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +36,7 @@ class OffsetsFileTest {
             out.writeUTF("note");
         });
         assertThat(new OffsetsFile(new RealDisk(), root).read())
-                .isEqualTo(new InMemoryGroupStore.Contents(List.of(OFFSET), List.of(), List.of(), 0));
+                .isEqualTo(new InMemoryCoordinatorStore.Contents(List.of(OFFSET), List.of(), List.of(), 0));
     }
 
     @Test
@@ -52,7 +52,7 @@ class OffsetsFileTest {
                 Set.of(new PartitionId(new UUID(8, 9), 10)),
                 11,
                 12);
-        InMemoryGroupStore.Contents contents = new InMemoryGroupStore.Contents(
+        InMemoryCoordinatorStore.Contents contents = new InMemoryCoordinatorStore.Contents(
                 List.of(OFFSET), List.of(transaction), List.of(new PendingOffset(13, OFFSET, true)), 14);
         new OffsetsFile(new RealDisk(), root).write(contents);
         assertThat(new OffsetsFile(new RealDisk(), root).read()).isEqualTo(contents);

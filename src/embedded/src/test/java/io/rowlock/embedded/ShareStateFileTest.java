@@ -2,10 +2,10 @@ package io.rowlock.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.group.store.SharePartitionKey;
-import io.rowlock.broker.group.store.ShareState;
-import io.rowlock.broker.group.store.ShareState.Range;
-import io.rowlock.broker.group.store.ShareState.RecordState;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareState;
+import io.rowlock.broker.coordinator.store.share.ShareState.Range;
+import io.rowlock.broker.coordinator.store.share.ShareState.RecordState;
 import io.rowlock.ports.RealDisk;
 import java.io.IOException;
 import java.nio.file.Path;

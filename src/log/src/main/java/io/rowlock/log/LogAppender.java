@@ -69,7 +69,12 @@ final class LogAppender {
         return staged.isEmpty();
     }
 
-    void requireNothingStaged() {
+    void requireUsableAndNothingStaged() throws LogFailedException {
+        health.requireUsable();
+        requireNothingStaged();
+    }
+
+    private void requireNothingStaged() {
         if (!staged.isEmpty()) {
             throw new IllegalStateException(directory + " has staged batches that are not written");
         }

@@ -53,7 +53,7 @@ final class SegmentRemoval {
         }
     }
 
-    /** As {@link PartitionLog#beginReplacement}. */
+    /** As {@link LogCleanup#beginReplacement}. */
     boolean beginReplacement(SegmentReplacement replacement) {
         if (replacing != null || replacement.indexIn(contents.view().closedSegments()) < 0) {
             return false;
@@ -62,7 +62,7 @@ final class SegmentRemoval {
         return true;
     }
 
-    /** As {@link PartitionLog#publishReplacement}. */
+    /** As {@link LogCleanup#publishReplacement}. */
     void publishReplacement(SegmentReplacement replacement) {
         contents.publish(replacement.applyTo(contents.view().closedSegments()));
         for (Segment segment : replacement.detachOldSegments()) {
@@ -70,7 +70,7 @@ final class SegmentRemoval {
         }
     }
 
-    /** As {@link PartitionLog#endReplacement()}. */
+    /** As {@link LogCleanup#endReplacement()}. */
     void endReplacement() {
         replacing = null;
         removeBelowLogStart();
@@ -82,7 +82,7 @@ final class SegmentRemoval {
         }
     }
 
-    /** As {@link PartitionLog#takeDeletion()}. */
+    /** As {@link LogCleanup#takeDeletion()}. */
     @Nullable
     SegmentDeletion takeDeletion() {
         return deleted.takeDeletion();

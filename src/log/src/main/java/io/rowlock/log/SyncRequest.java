@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Syncs the content that a log had when the request was captured, while the owner thread continues to append.
- * {@link #run()} blocks and must run on a pool thread. Pass its result to {@link PartitionLog#completeSync} on the
+ * {@link #run()} blocks and must run on a pool thread. Pass its result to {@link LogDurability#completeSync} on the
  * owner thread, exactly once.
  */
 public final class SyncRequest {

@@ -91,11 +91,13 @@ class FullDiskTest {
         assertThat(disk.readAll(LogFiles.index(DIRECTORY, 10))).isEmpty();
         recovered.assignEpochStart(1, BEFORE + AFTER);
         sync(recovered);
-        assertThat(recovered.durableEndOffset()).isEqualTo(BEFORE + AFTER);
+        assertThat(recovered.durability().durableEndOffset()).isEqualTo(BEFORE + AFTER);
 
         disk.setCapacity(Long.MAX_VALUE);
-        recovered.completeSync(run(Objects.requireNonNull(recovered.captureCheckpoint())), null);
-        assertThat(recovered.recoveryPoint()).isEqualTo(BEFORE + AFTER);
+        recovered
+                .durability()
+                .completeSync(run(Objects.requireNonNull(recovered.durability().captureCheckpoint())), null);
+        assertThat(recovered.durability().recoveryPoint()).isEqualTo(BEFORE + AFTER);
         assertThat(disk.readAll(LogFiles.index(DIRECTORY, 10))).isNotEmpty();
     }
 
@@ -106,11 +108,13 @@ class FullDiskTest {
         stage(log, BEFORE, 1, 4);
         log.write();
         disk.setCapacity(disk.usedBytes());
-        SyncRequest first = Objects.requireNonNull(log.captureCheckpoint());
-        log.completeSync(run(first), null);
-        assertThat(log.durableEndOffset()).isEqualTo(BEFORE + 1);
-        assertThat(log.recoveryPoint()).isZero();
-        assertThat(log.captureSync()).as("no reason to sync again and again").isNull();
+        SyncRequest first = Objects.requireNonNull(log.durability().captureCheckpoint());
+        log.durability().completeSync(run(first), null);
+        assertThat(log.durability().durableEndOffset()).isEqualTo(BEFORE + 1);
+        assertThat(log.durability().recoveryPoint()).isZero();
+        assertThat(log.durability().captureSync())
+                .as("no reason to sync again and again")
+                .isNull();
         assertThatThrownBy(() -> log.close(true)).isInstanceOf(DiskFullException.class);
         assertThat(epochs()).doesNotContain("4 3");
 
@@ -136,8 +140,9 @@ class FullDiskTest {
         log.write();
         sync(log);
         assertThat(epochs()).contains("4 3");
-        log.completeSync(run(Objects.requireNonNull(log.captureCheckpoint())), null);
-        assertThat(log.recoveryPoint()).isEqualTo(BEFORE + 2);
+        log.durability()
+                .completeSync(run(Objects.requireNonNull(log.durability().captureCheckpoint())), null);
+        assertThat(log.durability().recoveryPoint()).isEqualTo(BEFORE + 2);
     }
 
     @Test
@@ -145,7 +150,7 @@ class FullDiskTest {
         PartitionLog log = freshLog(Integer.MAX_VALUE);
         stage(log, BEFORE, 1, 0);
         log.write();
-        SyncRequest request = Objects.requireNonNull(log.captureSync());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureSync());
         disk.setCapacity(disk.usedBytes());
         stage(log, BEFORE + 1, 1, 0);
         assertThatThrownBy(log::write).isInstanceOf(LogFailedException.class);
@@ -157,7 +162,7 @@ class FullDiskTest {
             failure = e;
         }
         assertThat(failure).isNotNull();
-        log.completeSync(request, failure);
+        log.durability().completeSync(request, failure);
         assertThatThrownBy(log::rollBackFailedWrite).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> log.stage(Batches.plain(1, 1), 0, AppendOrigin.CLIENT))
                 .isInstanceOfSatisfying(
@@ -171,7 +176,8 @@ class FullDiskTest {
     }
 
     private static void sync(PartitionLog log) throws IOException {
-        log.completeSync(run(Objects.requireNonNull(log.captureSync())), null);
+        log.durability()
+                .completeSync(run(Objects.requireNonNull(log.durability().captureSync())), null);
     }
 
     private String epochs() throws IOException {
@@ -240,7 +246,7 @@ class FullDiskTest {
         LogView view = log.view();
         assertThat(view.logEndOffset()).isEqualTo(records);
         for (long offset = 0; offset < records; offset++) {
-            ReadResult.FetchSlice slice = (ReadResult.FetchSlice) log.read(view, offset, records, BATCH, true);
+            ReadResult.FetchSlice slice = (ReadResult.FetchSlice) log.reads().read(view, offset, records, BATCH, true);
             assertThat(slice.records().sizeInBytes()).isEqualTo(BATCH);
             slice.records().release();
         }

@@ -69,11 +69,12 @@ class HotReadTest {
         append(log);
         assertThat(log.view().isHot(200)).isTrue();
         disk.setFaults(DiskFaults.NONE.withFailedNames(1000).withFailedReads(1000));
-        FetchSlice slice = (FetchSlice) log.read(log.view(), 200, 202, 1000, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(log.view(), 200, 202, 1000, true);
         assertThat(slice.records().sizeInBytes()).isPositive();
         slice.records().release();
         assertThat(log.view().isHot(199)).isFalse();
-        assertThatThrownBy(() -> log.read(log.view(), 199, 202, 1000, true)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> log.reads().read(log.view(), 199, 202, 1000, true))
+                .isInstanceOf(IOException.class);
     }
 
     /** Also where only the index knows the way, because many batches came since. */
@@ -92,7 +93,7 @@ class HotReadTest {
         assertThat(log.view().isHot(400)).isTrue();
         disk.setFaults(DiskFaults.NONE.withFailedNames(1000));
         for (int maxBytes : new int[] {1, 10_000}) {
-            FetchSlice slice = (FetchSlice) log.read(log.view(), 400, 1000, maxBytes, true);
+            FetchSlice slice = (FetchSlice) log.reads().read(log.view(), 400, 1000, maxBytes, true);
             assertThat(slice.records().sizeInBytes()).isPositive();
             slice.records().release();
         }
@@ -109,7 +110,7 @@ class HotReadTest {
     }
 
     private static void send(PartitionLog log) throws IOException {
-        FetchSlice slice = (FetchSlice) log.read(log.view(), 0, 1, 1000, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(log.view(), 0, 1, 1000, true);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         assertThat(slice.records().transferTo(0, Channels.newChannel(out)))
                 .isEqualTo(slice.records().sizeInBytes());

@@ -105,7 +105,7 @@ final class LogChecks {
     }
 
     private byte[] read(long from, long upper, int maxBytes) throws IOException {
-        ReadResult result = log.read(log.view(), from, upper, maxBytes, true);
+        ReadResult result = log.reads().read(log.view(), from, upper, maxBytes, true);
         FileRecords records = ((FetchSlice) result).records();
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         records.readInto(bytes);
@@ -130,7 +130,7 @@ final class LogChecks {
         long timestamp = model.latestTimestamp() - random.nextInt(1000);
         LogView view = log.view();
         try {
-            assertThat(log.offsetForTimestamp(view, timestamp, view.logEndOffset()))
+            assertThat(log.reads().offsetForTimestamp(view, timestamp, view.logEndOffset()))
                     .isEqualTo(model.firstAtOrAfter(timestamp));
         } catch (InvalidRecordsException e) {
             throw new AssertionError(e);

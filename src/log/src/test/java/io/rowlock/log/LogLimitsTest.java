@@ -118,7 +118,7 @@ class LogLimitsTest {
         for (int i = 0; i < 4; i++) {
             append(log, Batches.ofSize(200));
         }
-        SyncRequest checkpoint = log.captureCheckpoint();
+        SyncRequest checkpoint = log.durability().captureCheckpoint();
         assertThat(checkpoint).isNotNull();
         assertThat(disk.readAll(LogFiles.index(DIRECTORY, 0)).length / OffsetIndex.ENTRY_BYTES)
                 .isEqualTo(interval == 199 ? 3 : entries);
@@ -162,7 +162,7 @@ class LogLimitsTest {
     private static void assertTimestamp(PartitionLog log, long timestamp) throws IOException {
         LogView view = log.view();
         assertThat(view.logEndOffset()).isEqualTo(2);
-        TimestampOffset found = log.offsetForTimestamp(view, timestamp, 2);
+        TimestampOffset found = log.reads().offsetForTimestamp(view, timestamp, 2);
         assertThat(found).isNotNull();
         if (found != null && timestamp >= 0) {
             assertThat(found.offset()).isZero();
@@ -224,7 +224,7 @@ class LogLimitsTest {
         assertThat(log.view().logEndOffset()).isEqualTo(1);
         append(log, Batches.ofSize(last));
         assertThat(log.view().segmentCount()).isEqualTo(fits ? 1 : 2);
-        FileRecords records = ((ReadResult.FetchSlice) log.read(log.view(), 1, 2, 1, true)).records();
+        FileRecords records = ((ReadResult.FetchSlice) log.reads().read(log.view(), 1, 2, 1, true)).records();
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         records.readInto(bytes);
         records.release();
@@ -255,7 +255,7 @@ class LogLimitsTest {
 
     private PartitionLog reopened(PartitionLog log, LogConfig config) throws IOException {
         log.close(true);
-        LogOpenContext clean = new LogOpenContext(true, log.recoveryPoint(), 0, (point, start) -> {});
+        LogOpenContext clean = new LogOpenContext(true, log.durability().recoveryPoint(), 0, (point, start) -> {});
         return PartitionLog.open(
                 environment(disk), DIRECTORY, new UUID(7, 8), config, ProducerStateConfig.DEFAULT, clean);
     }

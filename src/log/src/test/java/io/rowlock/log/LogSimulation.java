@@ -227,7 +227,7 @@ final class LogSimulation {
 
     private void beginSync() throws IOException {
         if (sim.syncing == null) {
-            sim.syncing = sim.log().captureSync();
+            sim.syncing = sim.log().durability().captureSync();
             truncatedWhileSyncing = false;
         }
     }
@@ -248,7 +248,7 @@ final class LogSimulation {
         } catch (IOException e) {
             error = e;
         }
-        sim.durable = sim.log().completeSync(request, error);
+        sim.durable = sim.log().durability().completeSync(request, error);
         if (error instanceof NoSuchFileException && truncatedWhileSyncing) {
             sim.stats.count("syncs of what a truncation took away");
             return;
@@ -261,13 +261,13 @@ final class LogSimulation {
 
     private void checkpoint() throws IOException {
         endSync();
-        SyncRequest request = sim.log().captureCheckpoint();
+        SyncRequest request = sim.log().durability().captureCheckpoint();
         assertThat(request).isNotNull();
         if (request != null) {
             run(request);
         }
-        assertThat(sim.log().recoveryPoint())
-                .isEqualTo(sim.log().durableEndOffset())
+        assertThat(sim.log().durability().recoveryPoint())
+                .isEqualTo(sim.log().durability().durableEndOffset())
                 .isEqualTo(sim.model.end);
         writeCheckpoints();
         deleteFiles();
@@ -287,7 +287,7 @@ final class LogSimulation {
     }
 
     private void deleteFiles() throws IOException {
-        SegmentDeletion deletion = sim.log().takeDeletion();
+        SegmentDeletion deletion = sim.log().cleanup().takeDeletion();
         if (deletion != null) {
             deletion.rename();
             sim.stats.count("deletions of segments");
@@ -392,7 +392,7 @@ final class LogSimulation {
         }
         long offset = sim.model.start + sim.random.nextInt((int) (sim.model.end - sim.model.start) + 1);
         raiseStart(offset);
-        sim.log().advanceLogStart(offset);
+        sim.log().cleanup().advanceLogStart(offset);
         sim.pendingStart = 0;
         sim.model.start = offset;
     }
@@ -408,7 +408,7 @@ final class LogSimulation {
                 .view()
                 .firstRetainedOffset(retention, sim.durable, sim.clock.wallMillis(), new ExpiryCheck(0));
         raiseStart(offset);
-        sim.log().deleteSegmentsBefore(offset);
+        sim.log().cleanup().deleteSegmentsBefore(offset);
         sim.model.start = sim.pendingStart;
         sim.pendingStart = 0;
         assertThat(sim.log().view().logStartOffset()).isEqualTo(sim.model.start);

@@ -66,8 +66,8 @@ class PartitionLogTest {
         assertThat(read(log, 0, 4, 1 << 20)).isEqualTo(first.readableBytes());
         assertThat(read(log, 0, 2, 1 << 20)).isZero();
         assertThat(read(log, 5, 5, 1 << 20)).isZero();
-        assertThat(log.read(log.view(), 6, 9, 1, true)).isEqualTo(new OffsetOutOfRange(0, 5));
-        assertThat(log.read(log.view(), -1, 9, 1, true)).isEqualTo(new OffsetOutOfRange(0, 5));
+        assertThat(log.reads().read(log.view(), 6, 9, 1, true)).isEqualTo(new OffsetOutOfRange(0, 5));
+        assertThat(log.reads().read(log.view(), -1, 9, 1, true)).isEqualTo(new OffsetOutOfRange(0, 5));
     }
 
     @Test
@@ -78,7 +78,7 @@ class PartitionLogTest {
         assertThat(read(log, 0, 5, 2 * BATCH)).isEqualTo(2 * BATCH);
         assertThat(read(log, 0, 5, 2 * BATCH + 1)).isEqualTo(2 * BATCH);
         assertThat(read(log, 0, 5, 0)).isEqualTo(BATCH);
-        FetchSlice none = (FetchSlice) log.read(log.view(), 0, 5, BATCH - 1, false);
+        FetchSlice none = (FetchSlice) log.reads().read(log.view(), 0, 5, BATCH - 1, false);
         assertThat(none.records().sizeInBytes()).isZero();
         none.records().release();
         assertThat(read(log, 0, 5, Integer.MAX_VALUE)).isEqualTo(5 * BATCH);
@@ -171,66 +171,66 @@ class PartitionLogTest {
         assertThat(header.hasValidCrc()).isTrue();
         assertThat(log.stage(Batches.ofProducer(9, 0, 0, 2), 1, AppendOrigin.CLIENT))
                 .isEqualTo(new Duplicate(0, 1, now));
-        assertThat(log.offsetForTimestamp(log.view(), now, 2)).isEqualTo(new TimestampOffset(now, 0, 1));
-        assertThat(log.offsetForTimestamp(log.view(), now + 1, 2)).isNull();
+        assertThat(log.reads().offsetForTimestamp(log.view(), now, 2)).isEqualTo(new TimestampOffset(now, 0, 1));
+        assertThat(log.reads().offsetForTimestamp(log.view(), now + 1, 2)).isNull();
     }
 
     @Test
     void findsRecordsByTimestamp() throws IOException {
         PartitionLog log = open();
-        assertThat(log.maxTimestampOffset(log.view(), 40)).isNull();
+        assertThat(log.reads().maxTimestampOffset(log.view(), 40)).isNull();
         for (long start : new long[] {100, 200, 150, 300}) {
             log.stage(Batches.plain(10, start), 4, AppendOrigin.CLIENT);
         }
         log.write();
         LogView view = log.view();
-        assertThat(log.offsetForTimestamp(view, 0, 40)).isEqualTo(new TimestampOffset(100, 0, 4));
-        assertThat(log.offsetForTimestamp(view, 105, 40)).isEqualTo(new TimestampOffset(105, 5, 4));
-        assertThat(log.offsetForTimestamp(view, 110, 40)).isEqualTo(new TimestampOffset(200, 10, 4));
-        assertThat(log.offsetForTimestamp(view, 210, 40)).isEqualTo(new TimestampOffset(300, 30, 4));
-        assertThat(log.offsetForTimestamp(view, 210, 30)).isNull();
-        assertThat(log.offsetForTimestamp(view, 310, 40)).isNull();
-        assertThat(log.maxTimestampOffset(view, 40)).isEqualTo(new TimestampOffset(309, 39, 4));
-        assertThat(log.maxTimestampOffset(view, 35)).isEqualTo(new TimestampOffset(304, 34, 4));
-        assertThat(log.maxTimestampOffset(view, 30)).isEqualTo(new TimestampOffset(209, 19, 4));
-        assertThat(log.maxTimestampOffset(view, 0)).isNull();
-        log.advanceLogStart(6);
-        assertThat(log.offsetForTimestamp(log.view(), 0, 40)).isEqualTo(new TimestampOffset(106, 6, 4));
+        assertThat(log.reads().offsetForTimestamp(view, 0, 40)).isEqualTo(new TimestampOffset(100, 0, 4));
+        assertThat(log.reads().offsetForTimestamp(view, 105, 40)).isEqualTo(new TimestampOffset(105, 5, 4));
+        assertThat(log.reads().offsetForTimestamp(view, 110, 40)).isEqualTo(new TimestampOffset(200, 10, 4));
+        assertThat(log.reads().offsetForTimestamp(view, 210, 40)).isEqualTo(new TimestampOffset(300, 30, 4));
+        assertThat(log.reads().offsetForTimestamp(view, 210, 30)).isNull();
+        assertThat(log.reads().offsetForTimestamp(view, 310, 40)).isNull();
+        assertThat(log.reads().maxTimestampOffset(view, 40)).isEqualTo(new TimestampOffset(309, 39, 4));
+        assertThat(log.reads().maxTimestampOffset(view, 35)).isEqualTo(new TimestampOffset(304, 34, 4));
+        assertThat(log.reads().maxTimestampOffset(view, 30)).isEqualTo(new TimestampOffset(209, 19, 4));
+        assertThat(log.reads().maxTimestampOffset(view, 0)).isNull();
+        log.cleanup().advanceLogStart(6);
+        assertThat(log.reads().offsetForTimestamp(log.view(), 0, 40)).isEqualTo(new TimestampOffset(106, 6, 4));
     }
 
     @Test
     void syncsConcurrentlyWithAppends() throws IOException {
         PartitionLog log = open();
         append(log, 2);
-        SyncRequest first = Objects.requireNonNull(log.captureSync());
+        SyncRequest first = Objects.requireNonNull(log.durability().captureSync());
         append(log, 20);
-        assertThat(log.captureSync()).isNull();
+        assertThat(log.durability().captureSync()).isNull();
         first.run();
-        assertThat(log.completeSync(first, null)).isEqualTo(2);
-        SyncRequest second = Objects.requireNonNull(log.captureSync());
+        assertThat(log.durability().completeSync(first, null)).isEqualTo(2);
+        SyncRequest second = Objects.requireNonNull(log.durability().captureSync());
         assertThat(second.endOffset()).isEqualTo(22);
         second.run();
-        assertThat(log.completeSync(second, null)).isEqualTo(22);
-        assertThat(log.captureSync()).isNull();
+        assertThat(log.durability().completeSync(second, null)).isEqualTo(22);
+        assertThat(log.durability().captureSync()).isNull();
         // The closed segments went with their indexes.
-        assertThat(log.recoveryPoint()).isEqualTo(20);
-        SyncRequest checkpoint = Objects.requireNonNull(log.captureCheckpoint());
+        assertThat(log.durability().recoveryPoint()).isEqualTo(20);
+        SyncRequest checkpoint = Objects.requireNonNull(log.durability().captureCheckpoint());
         checkpoint.run();
-        log.completeSync(checkpoint, null);
-        assertThat(log.recoveryPoint()).isEqualTo(22);
+        log.durability().completeSync(checkpoint, null);
+        assertThat(log.durability().recoveryPoint()).isEqualTo(22);
     }
 
     @Test
     void aSyncFromBeforeATruncationIsIgnored() throws IOException {
         PartitionLog log = open();
         append(log, 25);
-        SyncRequest request = Objects.requireNonNull(log.captureSync());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureSync());
         log.truncateTo(3);
         runAndComplete(log, request);
-        assertThat(log.durableEndOffset()).isLessThanOrEqualTo(3);
+        assertThat(log.durability().durableEndOffset()).isLessThanOrEqualTo(3);
         append(log, 1);
-        runAndComplete(log, Objects.requireNonNull(log.captureSync()));
-        assertThat(log.durableEndOffset()).isEqualTo(4);
+        runAndComplete(log, Objects.requireNonNull(log.durability().captureSync()));
+        assertThat(log.durability().durableEndOffset()).isEqualTo(4);
     }
 
     private static void runAndComplete(PartitionLog log, SyncRequest request) throws IOException {
@@ -240,7 +240,7 @@ class PartitionLogTest {
         } catch (IOException e) {
             error = e;
         }
-        log.completeSync(request, error);
+        log.durability().completeSync(request, error);
     }
 
     @Test
@@ -248,10 +248,10 @@ class PartitionLogTest {
         PartitionLog log = open();
         append(log, 2);
         disk.setFaults(new DiskFaults(0, 1000));
-        runAndComplete(log, Objects.requireNonNull(log.captureSync()));
+        runAndComplete(log, Objects.requireNonNull(log.durability().captureSync()));
         disk.setFaults(DiskFaults.NONE);
-        assertThat(log.durableEndOffset()).isZero();
-        assertThatThrownBy(log::captureSync).isInstanceOf(LogFailedException.class);
+        assertThat(log.durability().durableEndOffset()).isZero();
+        assertThatThrownBy(log.durability()::captureSync).isInstanceOf(LogFailedException.class);
         assertThatThrownBy(() -> append(log, 1)).isInstanceOf(LogFailedException.class);
         assertThat(read(log, 0, 2, 1 << 20)).isEqualTo(2 * BATCH);
     }
@@ -297,7 +297,7 @@ class PartitionLogTest {
     void aTruncatedSliceThrows() throws IOException {
         PartitionLog log = open();
         append(log, 4);
-        FetchSlice slice = (FetchSlice) log.read(log.view(), 2, 4, BATCH, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(log.view(), 2, 4, BATCH, true);
         log.truncateTo(2);
         assertGone(slice);
         // Others in the same place are no less wrong.
@@ -406,9 +406,10 @@ class PartitionLogTest {
         disk.losePower();
         // Were it scanned, this would be found.
         disk.flipBit(LogFiles.log(DIRECTORY, 20), 150, 1);
-        PartitionLog again = open(new LogOpenContext(true, log.recoveryPoint(), 0, (recoveryPoint, logStart) -> {}));
+        PartitionLog again =
+                open(new LogOpenContext(true, log.durability().recoveryPoint(), 0, (recoveryPoint, logStart) -> {}));
         assertThat(again.view().logEndOffset()).isEqualTo(25);
-        assertThat(again.durableEndOffset()).isEqualTo(25);
+        assertThat(again.durability().durableEndOffset()).isEqualTo(25);
         again.close(false);
         assertThatThrownBy(() -> open(LogOpenContext.unknown())).isInstanceOf(CorruptLogException.class);
     }
@@ -430,7 +431,7 @@ class PartitionLogTest {
     }
 
     private static int read(PartitionLog log, long offset, long upperBound, int maxBytes) throws IOException {
-        FileRecords records = ((FetchSlice) log.read(log.view(), offset, upperBound, maxBytes, true)).records();
+        FileRecords records = ((FetchSlice) log.reads().read(log.view(), offset, upperBound, maxBytes, true)).records();
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         records.readInto(bytes);
         records.release();

@@ -35,7 +35,10 @@ class PlantedDefectsTest {
         String completed = "boolean current = sync.complete(request, error == null);";
         assertFound(
                 "the wrong end",
-                mutant("PartitionLog", completed, completed + " if (current) { return view().logEndOffset(); }"));
+                mutant(
+                        "LogDurability",
+                        completed,
+                        completed + " if (current) { return contents.view().logEndOffset(); }"));
     }
 
     @Test

@@ -43,13 +43,13 @@ class SegmentRemovalTest {
     void slicesOutliveTheirSegment() throws IOException {
         PartitionLog log = open();
         append(log, 11);
-        FetchSlice slice = (FetchSlice) log.read(log.view(), 2, 11, 1, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(log.view(), 2, 11, 1, true);
         LogView old = log.view();
-        log.advanceLogStart(10);
+        log.cleanup().advanceLogStart(10);
         assertThat(log.view().segmentCount()).isEqualTo(1);
         assertThat(log.view().logStartOffset()).isEqualTo(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
-        assertThat(log.takeDeletion()).isNull();
+        SegmentDeletion deletion = Objects.requireNonNull(log.cleanup().takeDeletion());
+        assertThat(log.cleanup().takeDeletion()).isNull();
         assertThat(oldFiles()).allMatch(name -> !name.endsWith(LogFiles.DELETED_FILE));
         deletion.rename();
         assertThat(oldFiles()).hasSize(3).allMatch(name -> name.endsWith(LogFiles.DELETED_FILE));
@@ -67,26 +67,26 @@ class SegmentRemovalTest {
         assertThatThrownBy(() -> slice.records().transferTo(0, Channels.newChannel(out)))
                 .isInstanceOf(IOException.class);
         // A reader with the old view is redirected to the new one.
-        assertThat(log.read(old, 2, 11, 1, true)).isEqualTo(new OffsetOutOfRange(10, 11));
+        assertThat(log.reads().read(old, 2, 11, 1, true)).isEqualTo(new OffsetOutOfRange(10, 11));
     }
 
     @Test
     void theActiveSegmentIsDeletedOnlyWithoutNewerAppends() throws IOException {
         PartitionLog log = open();
         append(log, 11);
-        log.deleteSegmentsBefore(10);
+        log.cleanup().deleteSegmentsBefore(10);
         assertThat(log.view().segmentCount()).isEqualTo(1);
         assertThat(log.view().logStartOffset()).isEqualTo(10);
         append(log, 1);
-        log.deleteSegmentsBefore(11);
+        log.cleanup().deleteSegmentsBefore(11);
         assertThat(log.view().segmentBaseOffset(0)).as("12 is there meanwhile").isEqualTo(10);
         assertThat(log.view().logStartOffset()).isEqualTo(11);
-        log.deleteSegmentsBefore(12);
+        log.cleanup().deleteSegmentsBefore(12);
         assertThat(log.view().segmentCount()).isEqualTo(1);
         assertThat(log.view().segmentBaseOffset(0)).isEqualTo(12);
         assertThat(log.view().sizeInBytes()).isZero();
         assertThat(log.view().logEndOffset()).isEqualTo(12);
-        log.deleteSegmentsBefore(12);
+        log.cleanup().deleteSegmentsBefore(12);
         assertThat(log.view().segmentBaseOffset(0)).isEqualTo(12);
         append(log, 1);
         assertThat(read(log, 12, 13, 1)).isEqualTo(BATCH);
@@ -96,13 +96,13 @@ class SegmentRemovalTest {
     void aLogThatStartsAtItsEndDeletesItsActiveSegment() throws IOException {
         PartitionLog log = open();
         append(log, 3);
-        log.advanceLogStart(3);
+        log.cleanup().advanceLogStart(3);
         assertThat(log.view().sizeInBytes()).isEqualTo(3 * BATCH);
         assertThat(log.view().firstRetainedOffset(RetentionConfig.KEEP_ALL, 3, 0, new ExpiryCheck(0)))
                 .isEqualTo(3);
-        log.deleteSegmentsBefore(3);
+        log.cleanup().deleteSegmentsBefore(3);
         assertThat(log.view().sizeInBytes()).isZero();
-        assertThat(Objects.requireNonNull(log.takeDeletion()).run()).isTrue();
+        assertThat(Objects.requireNonNull(log.cleanup().takeDeletion()).run()).isTrue();
     }
 
     @Test
@@ -110,10 +110,10 @@ class SegmentRemovalTest {
         PartitionLog log = open();
         log.stage(Batches.ofProducer(7, 0, 0, 1), 1, AppendOrigin.CLIENT);
         log.write();
-        log.deleteSegmentsBefore(log.view().logEndOffset());
+        log.cleanup().deleteSegmentsBefore(log.view().logEndOffset());
         log.close(false);
         PartitionLog reopened = open();
-        assertThat(reopened.producerCount()).isEqualTo(1);
+        assertThat(reopened.producers().producerCount()).isEqualTo(1);
         assertThat(reopened.stage(Batches.ofProducer(7, 0, 1, 1), 1, AppendOrigin.CLIENT))
                 .isInstanceOf(Staged.class);
     }
@@ -122,8 +122,8 @@ class SegmentRemovalTest {
     void noFileIsRenamedOrDeletedAfterTheLogIsClosed() throws IOException {
         PartitionLog log = open();
         append(log, 11);
-        log.advanceLogStart(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
+        log.cleanup().advanceLogStart(10);
+        SegmentDeletion deletion = Objects.requireNonNull(log.cleanup().takeDeletion());
         log.close(false);
         deletion.rename();
         assertThat(deletion.run()).isTrue();
@@ -135,12 +135,12 @@ class SegmentRemovalTest {
         PartitionLog log = open();
         append(log, 31);
         LogView old = log.view();
-        log.advanceLogStart(30);
-        Objects.requireNonNull(log.takeDeletion()).run();
-        assertThat(log.offsetForTimestamp(old, 0, 31))
+        log.cleanup().advanceLogStart(30);
+        Objects.requireNonNull(log.cleanup().takeDeletion()).run();
+        assertThat(log.reads().offsetForTimestamp(old, 0, 31))
                 .extracting(TimestampOffset::offset)
                 .isEqualTo(30L);
-        assertThat(log.maxTimestampOffset(old, 31))
+        assertThat(log.reads().maxTimestampOffset(old, 31))
                 .extracting(TimestampOffset::offset)
                 .isEqualTo(30L);
     }
@@ -150,14 +150,14 @@ class SegmentRemovalTest {
         PartitionLog log = open();
         append(log, 31);
         LogView old = log.view();
-        log.advanceLogStart(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
+        log.cleanup().advanceLogStart(10);
+        SegmentDeletion deletion = Objects.requireNonNull(log.cleanup().takeDeletion());
         deletion.rename();
-        FetchSlice slice = (FetchSlice) log.read(old, 2, 31, 1, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(old, 2, 31, 1, true);
         assertThat(slice.records().sizeInBytes()).isEqualTo(BATCH);
         slice.records().release();
         assertThat(deletion.run()).isTrue();
-        assertThat(log.read(old, 2, 31, 1, true)).isEqualTo(new OffsetOutOfRange(10, 31));
+        assertThat(log.reads().read(old, 2, 31, 1, true)).isEqualTo(new OffsetOutOfRange(10, 31));
     }
 
     private List<String> oldFiles() throws IOException {
@@ -181,7 +181,7 @@ class SegmentRemovalTest {
     }
 
     private static int read(PartitionLog log, long offset, long upperBound, int maxBytes) throws IOException {
-        FileRecords records = ((FetchSlice) log.read(log.view(), offset, upperBound, maxBytes, true)).records();
+        FileRecords records = ((FetchSlice) log.reads().read(log.view(), offset, upperBound, maxBytes, true)).records();
         ByteBuffer bytes = ByteBuffer.allocate(records.sizeInBytes());
         records.readInto(bytes);
         records.release();

@@ -36,20 +36,20 @@ class SyncDuringTruncationTest {
         log.assignEpochStart(1, 0);
         append(log, 1, 10);
         SyncRequest first = checkpoint(log);
-        log.completeSync(first, run(first));
+        log.durability().completeSync(first, run(first));
         log.assignEpochStart(2, 10);
         append(log, 2, 10);
         log.roll();
         append(log, 2, 1);
         SyncRequest beside = checkpoint(log);
         log.truncateTo(15);
-        log.completeSync(beside, run(beside));
+        log.durability().completeSync(beside, run(beside));
         assertThat(log.view().epochOf(12)).isEqualTo(2);
         append(log, 2, 5);
         log.roll();
         append(log, 2, 1);
         SyncRequest next = checkpoint(log);
-        log.completeSync(next, run(next));
+        log.durability().completeSync(next, run(next));
         directory.writeCheckpoints(Map.of(PARTITION, LogDirectory.Checkpoint.of(log, 0)));
         disk.killProcess();
         PartitionLog again = open(LogDirectory.open(environment, Path.of("/data")));
@@ -62,7 +62,7 @@ class SyncDuringTruncationTest {
         PartitionLog log = open(directory);
         append(log, 1, 10);
         SyncRequest request = checkpoint(log);
-        log.completeSync(request, run(request));
+        log.durability().completeSync(request, run(request));
         LogDirectory.Checkpoint before = LogDirectory.Checkpoint.of(log, 9);
         directory.writeCheckpoints(Map.of(PARTITION, before));
         assertThat(directory.highWatermark(PARTITION)).isEqualTo(9);
@@ -102,12 +102,12 @@ class SyncDuringTruncationTest {
         SyncRequest beside = checkpoint(log);
         log.truncateTo(8);
         // It came to nothing: the first file that it looked for was one that the truncation took away.
-        log.completeSync(beside, new NoSuchFileException("gone"));
-        assertThat(log.durableEndOffset()).isZero();
+        log.durability().completeSync(beside, new NoSuchFileException("gone"));
+        assertThat(log.durability().durableEndOffset()).isZero();
         assertThat(log.isFailed()).as("which says nothing of the disk").isFalse();
         SyncRequest next = checkpoint(log);
-        log.completeSync(next, run(next));
-        assertThat(log.durableEndOffset()).isEqualTo(8);
+        log.durability().completeSync(next, run(next));
+        assertThat(log.durability().durableEndOffset()).isEqualTo(8);
         directory.writeCheckpoints(Map.of(PARTITION, LogDirectory.Checkpoint.of(log, 0)));
         disk.losePower();
         PartitionLog again = open(LogDirectory.open(environment, Path.of("/data")));
@@ -125,11 +125,11 @@ class SyncDuringTruncationTest {
         }
         SyncRequest beside = checkpoint(log);
         log.truncateFullyAndStartAt(40);
-        log.completeSync(beside, run(beside));
+        log.durability().completeSync(beside, run(beside));
         SyncRequest next = checkpoint(log);
         assertThat(run(next)).isNull();
-        log.completeSync(next, null);
-        assertThat(log.captureSync()).isNull();
+        log.durability().completeSync(next, null);
+        assertThat(log.durability().captureSync()).isNull();
     }
 
     private PartitionLog open(LogDirectory directory) throws IOException {
@@ -144,7 +144,7 @@ class SyncDuringTruncationTest {
     }
 
     private static SyncRequest checkpoint(PartitionLog log) throws IOException {
-        return Objects.requireNonNull(log.captureCheckpoint());
+        return Objects.requireNonNull(log.durability().captureCheckpoint());
     }
 
     private static @Nullable IOException run(SyncRequest request) {

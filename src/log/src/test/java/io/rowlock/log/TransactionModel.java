@@ -123,7 +123,7 @@ public final class TransactionModel {
      * @param start the log may have forgotten the transactions of the batches below this offset
      */
     public void check(PartitionLog log, long start, long highWatermark, SimRandom random) throws IOException {
-        long stable = log.lastStableOffset(highWatermark);
+        long stable = log.producers().lastStableOffset(highWatermark);
         long logStart = log.view().logStartOffset();
         assertThat(stable)
                 .as("last stable offset")
@@ -154,7 +154,7 @@ public final class TransactionModel {
     /** Filters one response by the rules of Kafka's consumer. Returns the next fetch offset. */
     private long fetch(PartitionLog log, long offset, long stable, int maxBytes) throws IOException {
         ReadResult.FetchSlice slice =
-                (ReadResult.FetchSlice) log.readCommitted(log.view(), offset, stable, maxBytes, true);
+                (ReadResult.FetchSlice) log.reads().readCommitted(log.view(), offset, stable, maxBytes, true);
         ByteBuffer bytes = ByteBuffer.allocate(slice.records().sizeInBytes());
         slice.records().readInto(bytes);
         slice.records().release();

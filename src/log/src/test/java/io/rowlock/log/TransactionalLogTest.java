@@ -186,14 +186,14 @@ class TransactionalLogTest {
                 AppendOrigin.CLIENT);
         marker(1, false);
         clock.advance(Duration.ofDays(1));
-        log.expireProducers();
+        log.producers().expireProducers();
         for (int i = 0; i < 4; i++) {
             compact();
         }
-        log.advanceLogStart(2);
+        log.cleanup().advanceLogStart(2);
         log.truncateTo(5);
         assertThat(log.view().segmentBaseOffset(0)).isEqualTo(2);
-        assertThat(log.openTransactions()).isEmpty();
+        assertThat(log.producers().openTransactions()).isEmpty();
     }
 
     private void compact() throws IOException {
@@ -203,18 +203,18 @@ class TransactionalLogTest {
                         .build(),
                 AppendOrigin.CLIENT);
         log.roll();
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
         CompactionRun.begin(environment, log, 0, new CompactionConfig(0, 0, Long.MAX_VALUE, 10), 1 << 20)
                 .runToEnd();
         clock.advance(Duration.ofSeconds(1));
     }
 
     private List<AbortedTransaction> aborted(long offset, int maxBytes) throws IOException {
-        long stable = log.lastStableOffset(log.view().logEndOffset());
+        long stable = log.producers().lastStableOffset(log.view().logEndOffset());
         ReadResult.FetchSlice slice =
-                (ReadResult.FetchSlice) log.readCommitted(log.view(), offset, stable, maxBytes, true);
+                (ReadResult.FetchSlice) log.reads().readCommitted(log.view(), offset, stable, maxBytes, true);
         slice.records().release();
         return slice.aborted();
     }

@@ -13,9 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes and writes one frame: the slices of its buffer, and the records between them. */
-@SuppressWarnings("FutureReturnValueIgnored")
-public // a failed write closes the channel, which its handler sees
-final class FrameWriter {
+@SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel, which its handler sees
+public final class FrameWriter {
     private FrameWriter() {}
 
     /**

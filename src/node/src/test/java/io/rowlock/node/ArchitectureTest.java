@@ -7,14 +7,16 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import io.rowlock.broker.group.store.GroupSlots;
-import io.rowlock.broker.group.store.StoredText;
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
+import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.net.VertxInternals;
+import io.rowlock.testkit.project.PackageCycles;
 
 /** The architecture rules, checked on every class that runs in a node. */
 @AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.ProductionClasses.class)
@@ -30,27 +32,31 @@ class ArchitectureTest {
         }
     }
 
-    private static final String[] NODE = {"io.rowlock.node.."};
+    /** The node, and the modules whose beans it injects. */
+    private static final String[] USE_QUARKUS = {
+        "io.rowlock.node..", "io.rowlock.store..", "io.rowlock.http..", "io.rowlock.cli.."
+    };
 
     /**
      * The packages that may access the machine directly: the adapters of the ports, and the embedded PostgreSQL. A
      * simulation could not replace such access anywhere else.
      */
-    private static final String[] ADAPTERS = {"io.rowlock.ports..", "io.rowlock.node.postgres.."};
+    private static final String[] ADAPTERS = {"io.rowlock.ports..", "io.rowlock.postgres.."};
 
     /** The command line, the HTTP API and the client's security settings, which no simulation runs. */
     private static final String[] NOT_SIMULATED = {
-        "io.rowlock.node.admin..",
-        "io.rowlock.node.api..",
-        "io.rowlock.node.cli..",
+        "io.rowlock.admin..",
+        "io.rowlock.http.api..",
+        "io.rowlock.cli..",
+        "io.rowlock.node.command..",
         "io.rowlock.client.internal.properties",
         "io.rowlock.client.internal.security"
     };
 
     @ArchTest
-    static final ArchRule onlyTheNodeUsesQuarkus = noClasses()
+    static final ArchRule theEngineDoesNotUseQuarkus = noClasses()
             .that()
-            .resideOutsideOfPackages(NODE)
+            .resideOutsideOfPackages(USE_QUARKUS)
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -63,9 +69,10 @@ class ArchitectureTest {
             .because("the engine runs in simulations and inside other processes, which do not have it");
 
     @ArchTest
-    static final ArchRule onlyTheNodeAndTheSqlModuleUseJdbc = noClasses()
+    static final ArchRule theEngineDoesNotUseJdbc = noClasses()
             .that()
-            .resideOutsideOfPackages("io.rowlock.node..", "io.rowlock.sql..")
+            .resideOutsideOfPackages(
+                    "io.rowlock.node..", "io.rowlock.store..", "io.rowlock.http.api..", "io.rowlock.sql..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("java.sql..", "javax.sql..", "org.postgresql..")
@@ -81,12 +88,13 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule noCodeAssumes64Slots = noClasses()
             .that()
-            .doNotBelongToAnyOf(GroupSlots.class, StoredText.class)
+            .doNotBelongToAnyOf(CoordinatorSlots.class, StoredText.class)
             .should()
             .accessTargetWhere(DescribedPredicate.describe(
-                    "the target is GroupSlots.of(String)",
-                    access -> access.getTarget().getFullName().endsWith(".GroupSlots.of(java.lang.String)")))
-            .because("slots split in large clusters: use the shard's slotOf(id), or GroupSlots.of(id, held.keySet())");
+                    "the target is CoordinatorSlots.of(String)",
+                    access -> access.getTarget().getFullName().endsWith(".CoordinatorSlots.of(java.lang.String)")))
+            .because(
+                    "slots split in large clusters: use the shard's slotOf(id), or CoordinatorSlots.of(id, held.keySet())");
 
     @ArchTest
     static final ArchRule onlyTheAdapterUsesVertxInternals = noClasses()
@@ -118,6 +126,7 @@ class ArchitectureTest {
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",
+                    "io.rowlock.broker.coordinator..",
                     "io.rowlock.broker.group..",
                     "io.rowlock.broker.transaction..",
                     "io.rowlock.broker.share..",
@@ -129,7 +138,7 @@ class ArchitectureTest {
             .layer("cluster")
             .definedBy("io.rowlock.broker.cluster..")
             .layer("assembly")
-            .definedBy("io.rowlock.broker")
+            .definedBy("io.rowlock.broker", "io.rowlock.broker.assembly")
             .whereLayer("assembly")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("wire")
@@ -142,16 +151,16 @@ class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("coordination", "api", "wire", "assembly");
 
     @ArchTest
-    static final ArchRule theBrokersPackagesHaveNoCycles =
-            slices().matching("io.rowlock.broker.(*)..").should().beFreeOfCycles();
+    static final ArchRule groupsTransactionsAndSharePartitionsArePeers = slices().matching(
+                    "io.rowlock.broker.(group|transaction|share)..")
+            .should()
+            .notDependOnEachOther()
+            .because("what they share belongs in io.rowlock.broker.coordinator");
 
     @ArchTest
-    static final ArchRule modulesHaveNoCycles =
-            slices().matching("io.rowlock.(*)..").should().beFreeOfCycles();
-
-    @ArchTest
-    static final ArchRule logPackagesAreFreeOfCycles =
-            slices().matching("io.rowlock.log.(*)..").should().beFreeOfCycles();
+    static void siblingPackagesHaveNoCycles(JavaClasses classes) {
+        PackageCycles.check(classes);
+    }
 
     @ArchTest
     static final ArchRule logInternalsStayInTheLogModule = noClasses()
@@ -178,7 +187,7 @@ class ArchitectureTest {
 
     /** JDBC calls block, so the store has threads of its own for them. */
     private static boolean isAllowedThreads(JavaAccess<?> access) {
-        return access.getOriginOwner().getName().equals("io.rowlock.node.metadata.StoreThreads");
+        return access.getOriginOwner().getName().equals("io.rowlock.store.jdbc.StoreThreads");
     }
 
     private static boolean isForbidden(JavaClass owner, String method) {

@@ -73,7 +73,7 @@ public final class PermissionRepairingDisk implements Disk {
         if (parent != null) {
             grant(parent);
         }
-        // Unlike Files.setPosixFilePermissions, these calls retain the setgid bit, and work on Windows.
+        // Unlike Files.setPosixFilePermissions, these calls keep the setgid bit, and work on Windows.
         File file = target.toFile();
         boolean granted =
                 file.setWritable(true) && file.setReadable(true) && (!file.isDirectory() || file.setExecutable(true));

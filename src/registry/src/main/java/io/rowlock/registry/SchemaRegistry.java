@@ -5,10 +5,10 @@ import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.WorkerPool;
 import io.rowlock.registry.rules.Deadline;
 import io.rowlock.registry.rules.Decision;
-import io.rowlock.registry.rules.Queries;
 import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.rules.RegistryQueries;
 import io.rowlock.registry.rules.SchemaParser;
 import io.rowlock.registry.store.Refresher;
 import io.rowlock.registry.store.RegistryImage;
@@ -107,7 +107,7 @@ public final class SchemaRegistry implements AutoCloseable {
             RegistryAccess access,
             Function<RegistryImage, T> query) {
         return CompletableFuture.supplyAsync(
-                        () -> ids.apply(image()).stream().anyMatch(new Queries(image(), access)::mayReadSchema),
+                        () -> ids.apply(image()).stream().anyMatch(new RegistryQueries(image(), access)::mayReadSchema),
                         readers)
                 .thenCompose(known -> known ? CompletableFuture.completedFuture(true) : refresher.requestForReader())
                 .thenApplyAsync(

@@ -4,10 +4,8 @@ import static io.rowlock.registry.TestNode.avro;
 import static io.rowlock.registry.TestNode.referring;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.registry.rest.RestRequest;
 import io.rowlock.registry.rest.RestResponse;
-import io.rowlock.registry.rules.Limits;
-import io.vertx.core.buffer.Buffer;
+import io.rowlock.registry.rules.RegistryLimits;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -260,20 +258,37 @@ class RestApiTest {
 
     @Test
     void sizesAreLimited() {
-        node.fails(42209, REGISTER, new JsonObject().put("schema", "x".repeat(Limits.SCHEMA_CHARS + 1)));
-        node.fails(42208, "POST /subjects/" + "s".repeat(Limits.SUBJECT_CHARS + 1) + "/versions", avro("R"));
+        node.fails(42209, REGISTER, new JsonObject().put("schema", "x".repeat(RegistryLimits.SCHEMA_CHARS + 1)));
+        node.fails(42208, "POST /subjects/" + "s".repeat(RegistryLimits.SUBJECT_CHARS + 1) + "/versions", avro("R"));
     }
 
     @Test
     void contentTypesAreNegotiated() {
-        RestRequest form =
-                new RestRequest("PUT", "/config", null, "text/plain", "application/json", Buffer.buffer("x"));
-        RestResponse response = node.api
-                .handle(form, node.access, node.responseSent)
-                .toCompletableFuture()
-                .join();
+        assertThat(node.send("GET /", "").join().contentType()).isEqualTo(RestResponse.CONTENT_TYPE);
+
+        node.setHeader("Content-Type", "text/plain");
+        node.setHeader("Accept", "application/json");
+        RestResponse response = node.send("PUT /config", "x").join();
         assertThat(response.status()).isEqualTo(415);
         assertThat(response.contentType()).isEqualTo("application/json");
-        assertThat(node.send("GET /", "").join().contentType()).isEqualTo(RestResponse.CONTENT_TYPE);
+    }
+
+    @Test
+    void pathsAndQueriesAreReadAsClientsWriteThem() {
+        node.register("a;b%2Fc+d%20e.%25", avro("R"));
+
+        assertThat(node.ok("GET ")).isEqualTo("{}");
+        assertThat(node.ok("GET /subjects/?subjectPrefix=a;b%2Fc%2Bd+e")).isEqualTo("['a;b/c+d e.%']");
+        assertThat(node.ok("GET /subjects?subjectPrefix=a;x")).isEqualTo("[]");
+        assertThat(node.ok("GET //subjects/a;b%2Fc+d%20e.%25/versions/")).isEqualTo("[1]");
+        assertThat(node.fails(405, "PUT /subjects/s/versions")).contains("[GET, POST]");
+        node.fails(400, "GET /subjects?subjectPrefix=%zz");
+    }
+
+    /** Confluent's serializers send this probe, and continue only after a 404. */
+    @Test
+    void anUnknownRouteIsNotFoundWhateverItsParameters() {
+        node.fails(404, "GET /associations/resources/-/orders?resourceType=topic");
+        assertThat(node.fails(422, "GET /schemas?resourceType=topic")).contains("not supported");
     }
 }

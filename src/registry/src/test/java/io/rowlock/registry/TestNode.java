@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemScheduler;
 import io.rowlock.registry.rest.RestApi;
-import io.rowlock.registry.rest.RestRequest;
 import io.rowlock.registry.rest.RestResponse;
 import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.store.RegistryImage;
@@ -46,7 +45,7 @@ final class TestNode implements AutoCloseable {
     };
 
     final RegistryReplica replica;
-    final RestApi api;
+    private final LoopbackHttp http;
     RegistryAccess access = RegistryAccess.UNRESTRICTED;
     /** The end of the following responses. */
     CompletableFuture<Boolean> responseSent = CompletableFuture.completedFuture(true);
@@ -63,7 +62,7 @@ final class TestNode implements AutoCloseable {
         replica = new RegistryReplica(store, clock, remembered, image -> {});
         replica.refresh();
         registry = new SchemaRegistry(replica, clock, scheduler);
-        api = new RestApi(registry, () -> "the-cluster");
+        http = new LoopbackHttp(new RestApi(registry, () -> "the-cluster"));
     }
 
     /** A request's body with an Avro record. Each field is a name and its type, such as {@code "a:int"}. */
@@ -93,17 +92,9 @@ final class TestNode implements AutoCloseable {
 
     /** @param request a method and a URL, such as {@code GET /subjects?deleted=true} */
     CompletableFuture<RestResponse> send(String request, Object body) {
-        String[] parts = request.split("[ ?]", 3);
+        String[] parts = request.split(" ", 2);
         String json = body instanceof String text ? text.replace('\'', '"') : Json.encode(body);
-        RestRequest sent = new RestRequest(
-                parts[0],
-                parts[1],
-                parts.length > 2 ? parts[2] : null,
-                null,
-                null,
-                Buffer.buffer(json),
-                RestRequest.rejectsNewFields(headers::get));
-        return api.handle(sent, access, responseSent).toCompletableFuture();
+        return http.send(parts[0], parts[1], Map.copyOf(headers), Buffer.buffer(json), access, responseSent);
     }
 
     void skip(Duration time) {
@@ -146,6 +137,7 @@ final class TestNode implements AutoCloseable {
     @Override
     public void close() {
         registry.close();
+        http.close();
         scheduler.close();
         assertThat(uncaught).isEmpty();
     }

@@ -3,6 +3,7 @@ package io.rowlock.schema;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A valid schema with its references resolved. Thread-safe. The methods use CPU time, so keep them off event loops. */
 public interface ParsedSchema {
@@ -67,4 +68,21 @@ public interface ParsedSchema {
      * @throws UndecodableRecordException if the bytes are corrupt or exceed a limit
      */
     String toJson(ByteBuffer payload);
+
+    /**
+     * Encodes JSON of the form that {@link #toJson} returns. A Protobuf record gets the file's first message type.
+     *
+     * @return the bytes after the schema id. For Protobuf, they begin with the message indexes
+     * @throws UnencodableRecordException if the text is malformed, does not match the schema or exceeds a limit
+     */
+    default byte[] fromJson(String json) throws UnencodableRecordException {
+        return fromJson(json, null);
+    }
+
+    /**
+     * Encodes JSON as {@link #fromJson(String)} does.
+     *
+     * @param message the name of a Protobuf message type, with or without its package, or null for the first
+     */
+    byte[] fromJson(String json, @Nullable String message) throws UnencodableRecordException;
 }

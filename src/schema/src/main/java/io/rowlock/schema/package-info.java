@@ -1,4 +1,4 @@
-/** The schema formats of the registry: parsing, normalization, compatibility checks and decoding of records. */
+/** The schema formats of the registry: parsing, normalization, compatibility checks and the decoding and encoding of records. */
 @NullMarked
 package io.rowlock.schema;
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public final class InstallScript {
     private static final List<String> PARTS =
-            List.of("schema", "outbox-1", "position-rules-1", "position-1", "outbox-2", "position-rules-2");
+            List.of("schema", "outbox-1", "position-rules-1", "position-1", "outbox-2", "position-rules-2", "outbox-3");
 
     /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
     private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;

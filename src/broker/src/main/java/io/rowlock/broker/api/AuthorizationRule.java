@@ -1,8 +1,8 @@
 package io.rowlock.broker.api;
 
-import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 

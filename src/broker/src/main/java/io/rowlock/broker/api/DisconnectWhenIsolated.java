@@ -13,10 +13,10 @@ public final class DisconnectWhenIsolated<Q extends ApiMessage, R extends ApiMes
     private final ApiHandler<Q, R> handler;
     private final Predicate<Q> shouldDisconnect;
 
-    /** @param othersDoBetter whether to disconnect for this request; called on any thread */
-    public DisconnectWhenIsolated(ApiHandler<Q, R> handler, Predicate<Q> othersDoBetter) {
+    /** @param shouldDisconnect whether to disconnect for this request; called on any thread */
+    public DisconnectWhenIsolated(ApiHandler<Q, R> handler, Predicate<Q> shouldDisconnect) {
         this.handler = handler;
-        this.shouldDisconnect = othersDoBetter;
+        this.shouldDisconnect = shouldDisconnect;
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.rowlock.broker.api;
 
-import io.rowlock.broker.api.topics.Deadline;
 import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -33,7 +32,7 @@ public final class MetadataUpdates {
             CompletionStage<Committed<T>> transaction,
             Function<T, R> response,
             BiFunction<ErrorCode, String, R> error) {
-        return Deadline.limit(
+        return Stages.limit(
                 transaction
                         .thenCompose(done ->
                                 applied.apply(done.version()).thenApply(visible -> response.apply(done.result())))
@@ -47,8 +46,7 @@ public final class MetadataUpdates {
     }
 
     private static <R> R failed(Throwable failure, BiFunction<ErrorCode, String, R> error) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof MetadataUnavailableException) {
             // Clients retry after this error.
             return error.apply(ErrorCode.NOT_CONTROLLER, "The metadata store is unreachable. Try again.");

@@ -3,16 +3,17 @@ package io.rowlock.broker.gateway;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.security.acl.Authorizer;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.broker.wire.GatewayService;
 import io.rowlock.broker.wire.HeapMessages;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.MessageWriter;
 import io.rowlock.protocol.UnsupportedVersionException;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.GatewayRequest;
 import io.rowlock.protocol.message.GatewayResponse;
@@ -20,7 +21,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /** The {@link RequestGateway} of a broker. It encodes local requests too, so that they behave exactly like forwarded ones. */
@@ -64,9 +64,7 @@ public final class BrokerGateway implements RequestGateway {
         ApiKey api = Objects.requireNonNull(ApiKey.forId(request.apiKey()));
         return (target == nodeId ? local.handle(envelope) : remote.send(target, envelope))
                 .exceptionally(failure -> {
-                    Throwable cause = failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
+                    Throwable cause = Stages.cause(failure);
                     throw new NodeUnavailableException(target, String.valueOf(cause.getMessage()), cause);
                 })
                 .thenApply(response -> {

@@ -2,6 +2,7 @@ package io.rowlock.broker.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
@@ -19,6 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,9 @@ public final class CallerLogins {
     private static final int CACHE_SIZE = 1024;
     private static final String LISTENER = "http";
 
+    /** A logout is kept this long after its session expires, for nodes whose clocks are behind. */
+    private static final Duration CLOCK_SKEW_MAX = Duration.ofHours(1);
+
     /** A running or successful check. Requests with the same credentials share it. */
     private record Check(CompletableFuture<LoginStep> step, long startedAtNanos) {
         boolean isUsable(long nowNanos) {
@@ -52,6 +58,7 @@ public final class CallerLogins {
 
     private final Authenticator authenticator;
     private final Supplier<MetadataImage> image;
+    private final Function<Consumer<EntryEditor>, CompletionStage<Void>> metadata;
     private final Clock clock;
     private final Scheduler scheduler;
     private final Semaphore checkSlots = new Semaphore(CHECKS_MAX);
@@ -59,9 +66,15 @@ public final class CallerLogins {
     /** By a keyed hash of the credentials. Guarded by this object's lock. */
     private final Map<String, Check> checks = new HashMap<>();
 
-    public CallerLogins(Authenticator authenticator, Supplier<MetadataImage> image, Scheduler scheduler) {
+    /** @param metadata commits a change, and completes when {@code image} has it */
+    public CallerLogins(
+            Authenticator authenticator,
+            Supplier<MetadataImage> image,
+            Function<Consumer<EntryEditor>, CompletionStage<Void>> metadata,
+            Scheduler scheduler) {
         this.authenticator = authenticator;
         this.image = image;
+        this.metadata = metadata;
         this.clock = authenticator.clock();
         this.scheduler = scheduler;
     }
@@ -93,7 +106,18 @@ public final class CallerLogins {
 
     /** Returns the user of a session, or null if the token is invalid or has expired. */
     public @Nullable Principal withSession(String token) {
-        return SessionTokens.verify(image.get(), token, clock.wallMillis());
+        SessionTokens.Session session = SessionTokens.verify(image.get(), token, clock.wallMillis());
+        return session == null ? null : Principal.user(session.user());
+    }
+
+    /** Makes all nodes reject a session token. Completes when this node does, and fails if the logout cannot be stored. */
+    public CompletionStage<Void> endSession(String token) {
+        long nowMillis = clock.wallMillis();
+        SessionTokens.Session session = SessionTokens.verify(image.get(), token, nowMillis);
+        if (session == null) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return metadata.apply(entries -> EndedSessions.add(entries, session, nowMillis - CLOCK_SKEW_MAX.toMillis()));
     }
 
     private CompletionStage<Principal> logIn(

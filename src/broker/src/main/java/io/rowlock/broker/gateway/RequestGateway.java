@@ -1,8 +1,8 @@
 package io.rowlock.broker.gateway;
 
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.security.ClusterSecret;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.ScramUsers;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -20,6 +19,8 @@ final class SessionTokens {
 
     private static final Pattern TOKEN = Pattern.compile("((?:[\\w-]{4})*+(?:[\\w-]{2,3})?)\\.(\\d{1,18})\\.[\\w-]+");
 
+    record Session(String user, long expiresAtMillis) {}
+
     private SessionTokens() {}
 
     static String issue(MetadataImage image, String user, long expiresAtMillis) {
@@ -28,7 +29,7 @@ final class SessionTokens {
     }
 
     /** Returns null unless the token is valid now. */
-    static @Nullable Principal verify(MetadataImage image, String token, long nowMillis) {
+    static @Nullable Session verify(MetadataImage image, String token, long nowMillis) {
         Matcher parts = TOKEN.matcher(token);
         if (!parts.matches()) {
             return null;
@@ -37,10 +38,12 @@ final class SessionTokens {
         long expiresAtMillis = Long.parseLong(parts.group(2));
         boolean signed =
                 MessageDigest.isEqual(issue(image, user, expiresAtMillis).getBytes(UTF_8), token.getBytes(UTF_8));
+        Session session = new Session(user, expiresAtMillis);
         return signed
                         && nowMillis < expiresAtMillis
                         && ScramUsers.in(image).names().contains(user)
-                ? Principal.user(user)
+                        && !image.entries().get(EndedSessions.KIND).contains(session)
+                ? session
                 : null;
     }
 

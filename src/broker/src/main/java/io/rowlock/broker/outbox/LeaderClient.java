@@ -2,9 +2,9 @@ package io.rowlock.broker.outbox;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import io.rowlock.broker.outbox.leader.Timeouts;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OutboxAppendRequest;
@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Sends the batches of lanes to their leaders, and queries the position of lanes without one. Confined to the relay's thread. */
+/** Sends the batches of partitions to their leaders, and queries the position of partitions without one. Confined to the relay's thread. */
 final class LeaderClient {
     private static final System.Logger LOG = System.getLogger(LeaderClient.class.getName());
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
@@ -35,31 +35,33 @@ final class LeaderClient {
         this.thread = thread;
     }
 
-    /** Completes on any thread when the lanes have their results, or shortly after {@link Lane#APPEND_WAIT}. */
-    CompletionStage<Void> sendAndWait(List<Lane> lanes) {
-        return Timeouts.atMost(
-                send(lanes, Lane.APPEND_WAIT), Lane.APPEND_WAIT.plus(NETWORK_ALLOWANCE), environment.scheduler());
+    /** Completes on any thread when the partitions have their results, or shortly after {@link RelayPartition#APPEND_WAIT}. */
+    CompletionStage<Void> sendAndWait(List<RelayPartition> relayPartitions) {
+        return Stages.atMost(
+                send(relayPartitions, RelayPartition.APPEND_WAIT),
+                RelayPartition.APPEND_WAIT.plus(NETWORK_ALLOWANCE),
+                environment.scheduler());
     }
 
     /** The leaders respond at once, so these requests delay no later one on the same connection. */
-    void sendInBackground(List<Lane> lanes) {
-        var unused = send(lanes, Duration.ZERO);
+    void sendInBackground(List<RelayPartition> relayPartitions) {
+        var unused = send(relayPartitions, Duration.ZERO);
     }
 
-    private CompletableFuture<Void> send(List<Lane> lanes, Duration wait) {
+    private CompletableFuture<Void> send(List<RelayPartition> relayPartitions, Duration wait) {
         MetadataImage image = environment.image().get();
-        Map<Integer, List<Lane>> byLeader = new TreeMap<>();
-        for (Lane lane : lanes) {
-            PartitionInfo partition = image.partition(lane.id);
+        Map<Integer, List<RelayPartition>> byLeader = new TreeMap<>();
+        for (RelayPartition relayPartition : relayPartitions) {
+            PartitionInfo partition = image.partition(relayPartition.id);
             if (partition == null || partition.leader() == PartitionInfo.NO_LEADER) {
-                lane.onResult(
+                relayPartition.onResult(
                         ErrorCode.LEADER_NOT_AVAILABLE,
                         null,
                         true,
                         environment.clock().monotonicNanos());
             } else {
                 byLeader.computeIfAbsent(partition.leader(), any -> new ArrayList<>())
-                        .add(lane);
+                        .add(relayPartition);
             }
         }
         List<CompletableFuture<?>> requests = new ArrayList<>();
@@ -74,12 +76,13 @@ final class LeaderClient {
         return CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletionStage<?> request(int leader, List<Lane> lanes, Duration wait) {
+    private CompletionStage<?> request(int leader, List<RelayPartition> relayPartitions, Duration wait) {
         long sent = environment.clock().monotonicNanos();
-        lanes.forEach(lane -> lane.onRequest(wait, sent));
+        relayPartitions.forEach(relayPartition -> relayPartition.onRequest(wait, sent));
         OutboxAppendRequest request = new OutboxAppendRequest()
                 .setWaitMs((int) wait.toMillis())
-                .setPartitions(lanes.stream().map(LeaderClient::describe).toList());
+                .setPartitions(
+                        relayPartitions.stream().map(LeaderClient::describe).toList());
         return environment
                 .peers()
                 .send(leader, ApiKey.OUTBOX_APPEND, request, OutboxAppendResponse.class, REQUEST_TIMEOUT)
@@ -92,26 +95,29 @@ final class LeaderClient {
                                         "OutboxAppend to node {0} failed: {1}",
                                         leader,
                                         failure);
-                                lanes.forEach(lane -> lane.onResult(ErrorCode.REQUEST_TIMED_OUT, null, false, now));
+                                relayPartitions.forEach(relayPartition ->
+                                        relayPartition.onResult(ErrorCode.REQUEST_TIMED_OUT, null, false, now));
                                 return;
                             }
-                            for (int i = 0; i < lanes.size(); i++) {
+                            for (int i = 0; i < relayPartitions.size(); i++) {
                                 OutboxResult result = response.results().get(i);
                                 LogPosition position = result.leaderEpoch() < 0
                                         ? null
                                         : new LogPosition(result.leaderEpoch(), result.highWatermark());
-                                lanes.get(i).onResult(ErrorCode.forCode(result.errorCode()), position, true, now);
+                                relayPartitions
+                                        .get(i)
+                                        .onResult(ErrorCode.forCode(result.errorCode()), position, true, now);
                             }
                         },
                         thread);
     }
 
-    private static OutboxPartition describe(Lane lane) {
+    private static OutboxPartition describe(RelayPartition relayPartition) {
         OutboxPartition partition = new OutboxPartition()
-                .setTopicId(lane.id.topicId())
-                .setIndex(lane.id.index())
-                .setBatch(lane.bytes());
-        StoredBatch batch = lane.batch();
+                .setTopicId(relayPartition.id.topicId())
+                .setIndex(relayPartition.id.index())
+                .setBatch(relayPartition.bytes());
+        StoredBatch batch = relayPartition.batch();
         return batch == null
                 ? partition
                 : partition

@@ -4,11 +4,11 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.store.OutageLogger;
-import io.rowlock.broker.cluster.store.StoreCalls;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,7 +94,7 @@ public final class OutboxRelay {
 
     private void step() {
         boolean last = stopping;
-        StoreCalls.call(() -> act(last))
+        Stages.call(() -> act(last))
                 .exceptionallyComposeAsync(this::recover, thread)
                 .thenAcceptAsync(
                         pause -> {
@@ -206,7 +206,7 @@ public final class OutboxRelay {
         // If the release fails too, the lease expires.
         return failed == null
                 ? CompletableFuture.completedFuture(FAILURE_PAUSE)
-                : StoreCalls.call(failed::abandon).handle((released, second) -> FAILURE_PAUSE);
+                : Stages.call(failed::abandon).handle((released, second) -> FAILURE_PAUSE);
     }
 
     private void endSession() {

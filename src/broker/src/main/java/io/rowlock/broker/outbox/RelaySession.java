@@ -1,16 +1,16 @@
 package io.rowlock.broker.outbox;
 
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.security.Principal;
-import io.rowlock.broker.security.RestoreLock;
 import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.record.RecordBatch;
@@ -61,9 +61,9 @@ final class RelaySession {
     private final RelayEnvironment environment;
     private final Executor thread;
     private final LongAdder relayedRows;
-    private final Lanes lanes;
+    private final RelayPartitions relayPartitions;
     private final LeaderClient leaders;
-    private final Rejections rejections;
+    private final ParkingCheck rejections;
 
     /** Each round takes the next epoch, and a new producer id once the epochs are used up. */
     private long producerId = RecordBatch.NO_PRODUCER_ID;
@@ -83,9 +83,9 @@ final class RelaySession {
         this.environment = environment;
         this.thread = thread;
         this.relayedRows = relayedRows;
-        this.lanes = new Lanes(environment.clock());
+        this.relayPartitions = new RelayPartitions(environment.clock());
         this.leaders = new LeaderClient(environment, thread);
-        this.rejections = new Rejections(environment, thread);
+        this.rejections = new ParkingCheck(environment, thread);
     }
 
     /** Loads the unfinished work. After the refresh, a topic that the image lacks has been deleted. */
@@ -102,8 +102,9 @@ final class RelaySession {
                                     .thenRunAsync(
                                             () -> {
                                                 work.lanes()
-                                                        .forEach(id ->
-                                                                lanes.get(id).setHasHeldRows(true));
+                                                        .forEach(id -> relayPartitions
+                                                                .get(id)
+                                                                .setHasHeldRows(true));
                                                 work.batches().forEach(this::resume);
                                             },
                                             thread);
@@ -116,16 +117,16 @@ final class RelaySession {
         MetadataImage image = environment.image().get();
         TopicInfo topic = image.topic(batch.partition().topicId());
         long now = environment.clock().monotonicNanos();
-        Lane lane = lanes.get(batch.partition());
-        lane.resume(batch, new byte[0], now);
+        RelayPartition relayPartition = relayPartitions.get(batch.partition());
+        relayPartition.resume(batch, new byte[0], now);
         if (topic == null || batch.rows().isEmpty()) {
-            lane.giveUp("its topic was deleted");
+            relayPartition.giveUp("its topic was deleted");
             return;
         }
         for (OutboxRow row : batch.rows()) {
             OutboxRow.Defect defect = row.defect();
             if (defect != null) {
-                lane.giveUp("its batch cannot be loaded: " + defect.message());
+                relayPartition.giveUp("its batch cannot be loaded: " + defect.message());
                 return;
             }
         }
@@ -135,7 +136,7 @@ final class RelaySession {
             if (RestoreLock.isLocked(image)) {
                 throw new IllegalStateException("the restored ACLs are not confirmed yet");
             }
-            lane.giveUp("its batch may no longer be written to topic " + topic.name());
+            relayPartition.giveUp("its batch may no longer be written to topic " + topic.name());
             return;
         }
         InternalBatch encoded = new BatchEncoder(
@@ -144,36 +145,37 @@ final class RelaySession {
                         batch.producerEpoch(),
                         environment.clock().wallMillis())
                 .encode(batch.rows());
-        lane.resume(batch, encoded.bytes(), now);
+        relayPartition.resume(batch, encoded.bytes(), now);
         if (encoded.invalid() != null) {
-            lane.giveUp("its batch is no longer valid: " + encoded.invalid().message());
+            relayPartition.giveUp(
+                    "its batch is no longer valid: " + encoded.invalid().message());
         }
     }
 
     CompletionStage<Activity> round() {
-        if (lanes.isAnyUnreachableFor(UNREACHABLE_MAX)) {
+        if (relayPartitions.isAnyUnreachableFor(UNREACHABLE_MAX)) {
             throw new IllegalStateException(
                     "a partition's leader has been unreachable for " + UNREACHABLE_MAX.toSeconds() + " s");
         }
-        Rejections.Checked checked = rejections.checked();
+        ParkingCheck.Checked checked = rejections.checked();
         MetadataImage image = environment.image().get();
         OutboxChanges settled = new OutboxChanges();
-        int confirmed = lanes.settle(settled, image);
+        int confirmed = relayPartitions.settle(settled, image);
         return write(settled).thenCompose(written -> {
             relayedRows.add(confirmed);
-            leaders.sendInBackground(lanes.toRetry());
-            if (lanes.pendingBytes() > OutboxSource.PENDING_MEMORY_MAX) {
+            leaders.sendInBackground(relayPartitions.toRetry());
+            if (relayPartitions.pendingBytes() > OutboxSource.PENDING_MEMORY_MAX) {
                 return CompletableFuture.completedFuture(Activity.SOME);
             }
-            List<PartitionId> readLanes = lanes.takeReadable(READ_LANES_MAX);
-            RoundPlan plan = new RoundPlan(environment, lanes, checked, image);
+            List<PartitionId> readLanes = relayPartitions.takeReadable(READ_LANES_MAX);
+            BatchPlan plan = new BatchPlan(environment, relayPartitions, checked, image);
             return source.read(readLanes, READ_ROWS_MAX, READ_BYTES_MAX)
                     .thenComposeAsync(rows -> relay(plan, readLanes, rows, !settled.isEmpty()), thread);
         });
     }
 
     private CompletionStage<Activity> relay(
-            RoundPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, boolean settledAny) {
+            BatchPlan plan, List<PartitionId> readLanes, List<OutboxRow> rows, boolean settledAny) {
         Map<Optional<PartitionId>, List<OutboxRow>> parts =
                 rows.stream().collect(Collectors.groupingBy(row -> Optional.ofNullable(row.lane())));
         boolean truncated = OutboxRow.memoryBytes(rows) >= OutboxSource.READ_MEMORY_MAX;
@@ -187,7 +189,7 @@ final class RelaySession {
         // A long lane must lose rows faster than the main queue refills it, or every row of a backlog would pass
         // through it.
         int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;
-        Set<Lane> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
+        Set<RelayPartition> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
         boolean more = truncated
                 || parts.values().stream().anyMatch(RelaySession::isFull)
                 || readLanes.size() == READ_LANES_MAX;
@@ -195,7 +197,8 @@ final class RelaySession {
         CompletionStage<Void> sent = targets.isEmpty()
                 ? write(plan.changes)
                 : leaders.sendAndWait(targets.stream()
-                                .filter(lane -> !lane.isBlocked() && lane.needsRequest(now))
+                                .filter(relayPartition ->
+                                        !relayPartition.isBlocked() && relayPartition.needsRequest(now))
                                 .toList())
                         .thenComposeAsync(positioned -> storeAndSend(plan), thread);
         return sent.thenApplyAsync(
@@ -225,19 +228,22 @@ final class RelaySession {
         }
     }
 
-    private CompletionStage<Void> storeAndSend(RoundPlan plan) {
+    private CompletionStage<Void> storeAndSend(BatchPlan plan) {
         nextEpoch();
-        List<RoundPlan.NewBatch> batches = plan.formBatches(producerId, producerEpoch);
+        List<BatchPlan.NewBatch> batches = plan.formBatches(producerId, producerEpoch);
         return write(plan.changes).thenCompose(stored -> {
             long now = environment.clock().monotonicNanos();
-            for (RoundPlan.NewBatch each : batches) {
-                each.lane().begin(each.batch(), each.bytes(), now);
-                each.lane().throttle(charge(each.batch().rows()), now);
+            for (BatchPlan.NewBatch each : batches) {
+                each.relayPartition().begin(each.batch(), each.bytes(), now);
+                each.relayPartition().throttle(charge(each.batch().rows()), now);
             }
-            List<Lane> ready = batches.stream().map(RoundPlan.NewBatch::lane).toList();
-            leaders.sendInBackground(ready.stream().filter(Lane::isSlow).toList());
-            return leaders.sendAndWait(
-                    ready.stream().filter(lane -> !lane.isSlow()).toList());
+            List<RelayPartition> ready =
+                    batches.stream().map(BatchPlan.NewBatch::relayPartition).toList();
+            leaders.sendInBackground(
+                    ready.stream().filter(RelayPartition::isSlow).toList());
+            return leaders.sendAndWait(ready.stream()
+                    .filter(relayPartition -> !relayPartition.isSlow())
+                    .toList());
         });
     }
 
@@ -272,7 +278,7 @@ final class RelaySession {
     /** Ends the session between two rounds: settles its batches and releases the lease. */
     CompletionStage<Boolean> finish() {
         OutboxChanges settled = new OutboxChanges();
-        relayedRows.add(lanes.settle(settled, environment.image().get()));
+        relayedRows.add(relayPartitions.settle(settled, environment.image().get()));
         return lease.release(settled);
     }
 

@@ -2,10 +2,10 @@ package io.rowlock.broker.outbox;
 
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.broker.security.acl.Authorizer;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import java.util.HashMap;
 import java.util.Map;
 

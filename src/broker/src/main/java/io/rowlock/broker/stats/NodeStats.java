@@ -12,6 +12,7 @@ import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.NodeStatsRequest;
 import io.rowlock.protocol.message.NodeStatsResponse;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsSample;
+import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class NodeStats {
     private final Supplier<MetadataImage> image;
     private final PeerRequests peers;
     private final Clock clock;
+    private final TrafficHistory traffic;
     private volatile Consumer<MetricSink> source;
 
     /**
@@ -47,7 +49,9 @@ public final class NodeStats {
             PeerRequests peers,
             Clock clock,
             Executor executor,
-            Consumer<MetricSink> source) {
+            Consumer<MetricSink> source,
+            TrafficHistory traffic) {
+        this.traffic = traffic;
         this.nodeId = nodeId;
         this.image = image;
         this.peers = peers;
@@ -64,18 +68,32 @@ public final class NodeStats {
 
     /** Fails if the node does not respond, or may be too old for the request. */
     public CompletionStage<Reading> read(int node, List<Metric> metrics) {
+        return send(
+                node,
+                new NodeStatsRequest()
+                        .setMetrics(metrics.stream().map(Metric::name).toList()));
+    }
+
+    /** Reads the recent traffic of a topic, or of {@link TrafficHistory#ALL_TOPICS}. Fails as {@link #read} does. */
+    public CompletionStage<Reading> readTraffic(int node, String topic) {
+        return send(node, new NodeStatsRequest().setTrafficOf(topic));
+    }
+
+    public TrafficHistory traffic() {
+        return traffic;
+    }
+
+    private CompletionStage<Reading> send(int node, NodeStatsRequest request) {
         if (node != nodeId && !FeatureLevels.finalizedIn(image.get()).isEnabled(Feature.SECURITY)) {
             return CompletableFuture.failedFuture(
                     new IllegalStateException("the feature " + Feature.SECURITY.featureName() + " is off"));
         }
-        NodeStatsRequest request = new NodeStatsRequest()
-                .setMetrics(metrics.stream().map(Metric::name).toList());
         return peers.send(node, ApiKey.NODE_STATS, request, NodeStatsResponse.class, TIMEOUT)
-                .thenApply(response -> new Reading(response.timeMs(), response.samples()));
+                .thenApply(response -> new Reading(response.timeMs(), response.samples(), response.traffic()));
     }
 
     /** The metrics of one node. Topics are summed up. */
-    public record Reading(long timeMs, List<StatsSample> samples) {
+    public record Reading(long timeMs, List<StatsSample> samples, List<TrafficRate> traffic) {
 
         /** Returns the sum over all labels, or 0. */
         public double value(Metric metric) {
@@ -95,6 +113,10 @@ public final class NodeStats {
     }
 
     private NodeStatsResponse collect(NodeStatsRequest request) {
+        String topic = request.trafficOf();
+        if (topic != null) {
+            return new NodeStatsResponse().setTimeMs(clock.wallMillis()).setTraffic(traffic.rates(topic));
+        }
         Set<String> wanted = new HashSet<>(request.metrics());
         Map<List<String>, StatsSample> samples = new LinkedHashMap<>();
         source.accept(new MetricSink() {

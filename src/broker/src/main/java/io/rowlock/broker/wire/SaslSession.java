@@ -11,6 +11,7 @@ import io.rowlock.broker.security.sasl.LoginStep.Success;
 import io.rowlock.net.server.Exchange;
 import io.rowlock.net.server.ServerConnection;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
@@ -22,7 +23,6 @@ import io.rowlock.protocol.message.SaslHandshakeResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -176,7 +176,7 @@ final class SaslSession {
                 .exceptionallyAsync(
                         failure -> {
                             // Clients retry after a disconnect, but take an authentication error as final.
-                            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+                            Throwable cause = Stages.cause(failure);
                             fail(null, "the login could not be checked: " + cause, received, connection::close);
                             exchange.completeWithoutResponse();
                             return null;

@@ -2,8 +2,8 @@ package io.rowlock.broker.fuzz;
 
 import io.rowlock.broker.BrokerInProcess;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.fuzz.Outcome.Defect;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.ports.SystemClock;
@@ -52,7 +52,7 @@ final class FuzzedBroker implements AutoCloseable {
                 new SimDisk(seed),
                 Path.of("/fuzz/data"),
                 store,
-                new InMemoryGroupStore(store, new SystemClock()),
+                new InMemoryCoordinatorStore(store, new SystemClock()),
                 Durability.ASYNC,
                 Map.of("group.initial.rebalance.delay.ms", "0", "auto.create.topics.enable", "true"),
                 new BrokerInProcess.Bounds(Integer.MAX_VALUE, 1 << 20));

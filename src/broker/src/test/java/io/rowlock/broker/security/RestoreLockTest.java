@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.broker.BrokerInProcess;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

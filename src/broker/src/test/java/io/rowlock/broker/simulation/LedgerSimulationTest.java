@@ -73,8 +73,8 @@ class LedgerSimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             the leader does not search;            leader.ConditionalAppend; from == view.endOffset();               true;               repeats
-            a batch without response is cancelled; Lane;                     error == ErrorCode.REQUEST_TIMED_OUT ?; false ?;            repeats
-            new rows overtake held ones;           RoundPlan;                candidates = lane.hasHeldRows();        candidates = false; reorders
+            a batch without response is cancelled; RelayPartition;           error == ErrorCode.REQUEST_TIMED_OUT ?; false ?;            repeats
+            new rows overtake held ones;           BatchPlan;                candidates = relayPartition.hasHeldRows(); candidates = false; reorders
             """)
     @SuppressWarnings("unchecked") // The mutant is a LedgerSimulation.
     void findsABugThatIsPlantedInTheRelay(String bug, String className, String from, String to, String violation)

@@ -50,8 +50,8 @@ class OutboxSimulationTest {
             the leader does not search;            leader.ConditionalAppend; from == view.endOffset();                    true
             a found batch need not be replicated;  leader.ConditionalAppend; search.nextOffset() <= now.highWatermark();  true
             a deleted range counts as searched;    leader.BatchSearch;       complete = next == from;                     complete = true
-            a batch without response is cancelled; Lane;                     error == ErrorCode.REQUEST_TIMED_OUT ?;      false ?
-            new rows overtake held ones;           RoundPlan;                candidates = lane.hasHeldRows();             candidates = false
+            a batch without response is cancelled; RelayPartition;           error == ErrorCode.REQUEST_TIMED_OUT ?;      false ?
+            new rows overtake held ones;           BatchPlan;                candidates = relayPartition.hasHeldRows();      candidates = false
             a fenced relay continues;              SourceLease;              !applied;                                    false
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {

@@ -97,13 +97,13 @@ enum PlantedBug {
             SeededTransactions.class,
             12,
             new Change(
-                    "group.store.InMemoryTransactionStore",
+                    "coordinator.memory.InMemoryTransactionStore",
                     "Set<Integer> lost = groups.lost(held);",
                     "Set<Integer> lost = Set.of();")),
     ABORT_COMMITS_OFFSETS(
             SeededTransactions.class,
             1,
-            new Change("group.store.InMemoryTransactionStore", "if (decided.state().isCommit()", "if (true")),
+            new Change("coordinator.memory.InMemoryTransactionStore", "if (decided.state().isCommit()", "if (true")),
     DELAYED_V1_MARKER_ENDS_THE_NEXT_TRANSACTION(
             SeededTransactions.class,
             44,

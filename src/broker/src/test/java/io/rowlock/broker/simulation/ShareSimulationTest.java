@@ -49,7 +49,7 @@ class ShareSimulationTest {
             a response precedes its write;      SharePartition;              each.type() == Acknowledgement.Type.RENEW; true
             a stale leader delivers;            SharePartition;              return rounds.confirmed() >= round &&;     return true ||
             a fenced write counts as written;   ShareStoreClient;            outcomes.get(i) == Outcome.WRITTEN;        true
-            a running write covers a later one; StoreRounds;                 waiter.round() <= confirmed;               true
+            a running write covers a later one; ShareStateWrites;            waiter.round() <= confirmed;               true
             a failed dead letter is dropped;    deadletter.DeadLetterWriter; return 0;                                  return letters.size()
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {

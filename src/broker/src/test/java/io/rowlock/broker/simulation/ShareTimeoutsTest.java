@@ -2,8 +2,8 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.group.store.SharePartitionKey;
-import io.rowlock.broker.group.store.ShareState;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.net.peer.ReceivedRecords;
 import io.rowlock.protocol.ApiKey;

@@ -4,6 +4,10 @@ import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.configs.MapLogLevels;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerLease;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.BrokerEpochFile;
@@ -15,6 +19,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.storage.MissingReplicas;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.UnsyncedTopics;
@@ -77,14 +82,14 @@ final class SimBrokerProcess {
         this.membership =
                 new Membership(store, clock, process, registration(), BrokerEpochFile.open(disk, DATA), new Watch());
         this.broker = new Broker(
-                new Broker.Config(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1)
+                new BrokerConfig(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1)
                         .withJournal(JOURNAL),
-                new Broker.Ports(clock, process, random, new MapLogLevels()),
+                new BrokerPorts(clock, process, random, new MapLogLevels()),
                 SimThreads.of(process, random.split(), node::slowness),
                 directory,
-                new Broker.Stores(store, new SimGroupStore(world.groupStore, line, world.restores), store),
+                new BrokerStores(store, new SimGroupStore(world.groupStore, line, world.restores), store),
                 metadata,
-                Broker.Lease.of(membership));
+                BrokerLease.of(membership));
         this.relays = world.outboxes.stream()
                 .map(outbox -> broker.outboxRelay(outbox.name, outbox.over(line), process))
                 .toList();
@@ -144,7 +149,8 @@ final class SimBrokerProcess {
                                 "client", new Endpoint(node.machine(), SimWorld.CLIENT_PORT, "PLAINTEXT"),
                                 "peer", new Endpoint(node.machine(), SimWorld.PEER_PORT, "PLAINTEXT")),
                         SimWorld.LEASE_TTL)
-                .with(DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()));
+                .with(DirectoryState.mayLack(lacking.all(), lacking.topics())
+                        .withMissingLogs(MissingReplicas.of(directory)));
     }
 
     private void joined(RegistrationResult.Registered first) {

@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.NewTopic;
-import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;

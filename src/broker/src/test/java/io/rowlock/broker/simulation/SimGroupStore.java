@@ -1,21 +1,21 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.store.WriteMark;
-import io.rowlock.broker.group.store.CommittedOffset;
-import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupStore;
-import io.rowlock.broker.group.store.GroupWrite;
-import io.rowlock.broker.group.store.InterceptedShareStateStore;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.broker.group.store.RestoredTransaction;
-import io.rowlock.broker.group.store.ShareStateStore;
-import io.rowlock.broker.group.store.SlotGrant;
-import io.rowlock.broker.group.store.SlotHolder;
-import io.rowlock.broker.group.store.StoredGroup;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionStore;
-import io.rowlock.broker.group.store.TransactionalOffsets;
+import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
+import io.rowlock.broker.coordinator.store.InterceptedShareStateStore;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.GroupWrite;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.group.StoredGroup;
+import io.rowlock.broker.coordinator.store.share.ShareStateStore;
+import io.rowlock.broker.coordinator.store.slot.SlotGrant;
+import io.rowlock.broker.coordinator.store.slot.SlotHolder;
+import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
+import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** One process's connection to the group store. */
-record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores restores) implements GroupStore {
+record SimGroupStore(CoordinatorStore store, SimStoreConnection line, StoreRestores restores)
+        implements CoordinatorStore {
 
     @Override
     public CompletionStage<Void> splitSlots(int count) {
@@ -118,7 +119,10 @@ record SimGroupStore(GroupStore store, SimStoreConnection line, StoreRestores re
 
             @Override
             public CompletionStage<Set<Integer>> write(
-                    Map<Integer, Long> slots, List<TransactionSnapshot> transactions, WriteMark mark, long confirmed) {
+                    Map<Integer, Long> slots,
+                    List<TransactionSnapshot> transactions,
+                    WriteSequence mark,
+                    long confirmed) {
                 return line.call(() -> real.write(slots, transactions, mark, confirmed));
             }
 

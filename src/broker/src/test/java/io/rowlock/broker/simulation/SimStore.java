@@ -29,7 +29,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.RetentionReport;
-import io.rowlock.broker.cluster.store.SeenMarks;
+import io.rowlock.broker.cluster.store.SeenWriteSequences;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.time.Duration;
 import java.util.List;
@@ -103,8 +103,8 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
         }
 
         @Override
-        public SeenMarks marks() {
-            return seen.marks();
+        public SeenWriteSequences sequences() {
+            return seen.sequences();
         }
     }
 
@@ -237,7 +237,7 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     public void onChangeHint(Runnable hint) {}
 
     @Override
-    public SeenMarks seenMarks() {
-        return seen.marks();
+    public SeenWriteSequences seenSequences() {
+        return seen.sequences();
     }
 }

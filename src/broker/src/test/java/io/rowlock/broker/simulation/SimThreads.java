@@ -1,6 +1,6 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.BrokerThreads;
+import io.rowlock.broker.assembly.BrokerThreads;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.testkit.SimOwner;
 import io.rowlock.testkit.SimProcess;

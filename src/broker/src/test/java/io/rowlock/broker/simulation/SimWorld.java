@@ -1,7 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimNetwork;
@@ -28,7 +28,7 @@ final class SimWorld {
     final SimRandom random;
     final SimNetwork network;
     final InMemoryMetadataStore store;
-    final InMemoryGroupStore groupStore;
+    final InMemoryCoordinatorStore groupStore;
     final RepeatedCalls repeatedCalls = new RepeatedCalls();
     final StoreConditions conditions = new StoreConditions();
     final StoreRestores restores = new StoreRestores();
@@ -51,7 +51,7 @@ final class SimWorld {
         this.random = new SimRandom(seed);
         this.network = new SimNetwork(scheduler, random.split(), NETWORK_DELAY_MAX);
         this.store = new InMemoryMetadataStore(clock, random.split());
-        this.groupStore = new InMemoryGroupStore(store, clock);
+        this.groupStore = new InMemoryCoordinatorStore(store, clock);
         this.durability = durability;
         this.everUnsynced = durability != Durability.FSYNC;
         this.settings = settings;

@@ -1,6 +1,6 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.group.store.RestoredTransaction;
+import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
 import java.util.ArrayList;
 import java.util.List;
 

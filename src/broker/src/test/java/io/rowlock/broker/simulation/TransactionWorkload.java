@@ -2,10 +2,10 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.ProducerEpochs;
-import io.rowlock.broker.group.store.TransactionSnapshot;
-import io.rowlock.broker.group.store.TransactionState;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionState;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class TransactionWorkload implements Invariant {
                 .filter(each -> world.random.chance(NEARLY_EXHAUSTED_PER_MILLE))
                 .map(each -> nearlyExhausted(each.id))
                 .toList();
-        world.groupStore.restore(new InMemoryGroupStore.Contents(List.of(), stored, List.of(), 0));
+        world.groupStore.restore(new InMemoryCoordinatorStore.Contents(List.of(), stored, List.of(), 0));
         applications.forEach(SimTransactionalApplication::start);
         for (int partition = 0; partition < cluster.topic.partitions(); partition++) {
             consumers.add(new SimCommittedConsumer(cluster, history, partition));

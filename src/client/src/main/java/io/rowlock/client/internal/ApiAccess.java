@@ -16,9 +16,6 @@ import io.rowlock.client.StartOffset;
 import io.rowlock.client.TimedOutException;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.consumer.StartSpec;
-import io.rowlock.client.internal.network.ApiRange;
-import io.rowlock.client.internal.network.BrokerAddress;
-import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.TimestampType;
 import java.lang.invoke.MethodHandles;
@@ -26,7 +23,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,10 +82,6 @@ public abstract class ApiAccess {
             byte @Nullable [] value,
             List<RecordHeader> headers,
             int deliveryCount);
-
-    /** Sends any request on the client's shared connection to an address, without retries. For the node's command line. */
-    public abstract <R extends ApiMessage> CompletionStage<R> send(
-            RowlockClient client, BrokerAddress address, ApiRange api, ApiMessage request, Class<R> type);
 
     public abstract StartSpec spec(StartOffset start);
 

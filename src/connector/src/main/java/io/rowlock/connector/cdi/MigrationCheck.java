@@ -2,7 +2,7 @@ package io.rowlock.connector.cdi;
 
 import io.rowlock.connector.KeyValueFromKafkaRecordExtractor;
 import io.rowlock.connector.compat.ForeignTypes;
-import io.rowlock.connector.converter.ChannelSignatures;
+import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.converter.RecordConverter;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;

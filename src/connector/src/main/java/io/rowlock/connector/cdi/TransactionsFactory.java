@@ -1,7 +1,7 @@
 package io.rowlock.connector.cdi;
 
 import io.rowlock.connector.KafkaTransactions;
-import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.connector.transaction.TransactionsEmitter;
 import io.smallrye.reactive.messaging.ChannelRegistry;
 import io.smallrye.reactive.messaging.EmitterConfiguration;

@@ -5,7 +5,7 @@ import static java.time.format.DateTimeFormatter.ISO_OFFSET_DATE_TIME;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.support.HeaderText;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;

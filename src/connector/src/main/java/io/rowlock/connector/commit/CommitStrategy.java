@@ -1,7 +1,7 @@
 package io.rowlock.connector.commit;
 
 import io.rowlock.connector.CommitHandler;
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import java.util.Arrays;
 import java.util.Locale;
 

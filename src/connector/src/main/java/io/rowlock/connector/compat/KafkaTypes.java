@@ -3,9 +3,6 @@ package io.rowlock.connector.compat;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.ProducerRecord;
-import io.rowlock.connector.serde.Decoder;
-import io.rowlock.connector.serde.Encoder;
-import io.rowlock.connector.serde.UserClasses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,62 +15,20 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.serialization.Deserializer;
-import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 
-/** Adapters for the serdes and records of {@code kafka-clients}. Use this class only if {@link ForeignTypes#HAS_KAFKA}. */
-@SuppressWarnings("SameNameButDifferent")
-public // The imports are Kafka's classes, not those of this package.
-final class KafkaTypes {
+/** Adapters for the records and headers of {@code kafka-clients}. Use this class only if {@link ForeignTypes#HAS_KAFKA}. */
+public final class KafkaTypes {
 
     private KafkaTypes() {}
 
-    /** Configures and wraps a Kafka serializer. Returns null for any other object. */
-    @SuppressWarnings("unchecked")
-    public static @Nullable Encoder encoder(Object instance, boolean isKey, Map<String, String> attributes) {
-        if (!(instance instanceof Serializer<?> serializer)) {
-            return null;
-        }
-        serializer.configure(attributes, isKey);
-        return (topic, headers, value) -> {
-            Headers kafkas = toKafka(headers);
-            byte[] bytes =
-                    UserClasses.call(instance, () -> ((Serializer<Object>) serializer).serialize(topic, kafkas, value));
-            replace(headers, kafkas);
-            return bytes;
-        };
-    }
-
-    /** Configures and wraps a Kafka deserializer. Returns null for any other object. */
-    public static @Nullable Decoder decoder(Object instance, boolean isKey, Map<String, String> attributes) {
-        if (!(instance instanceof Deserializer<?> deserializer)) {
-            return null;
-        }
-        deserializer.configure(attributes, isKey);
-        return (topic, headers, bytes) -> {
-            if (bytes == null) {
-                return null;
-            }
-            Headers kafkas = toKafka(headers);
-            Object value = UserClasses.call(instance, () -> deserializer.deserialize(topic, kafkas, bytes));
-            replace(headers, kafkas);
-            return value;
-        };
-    }
-
-    private static void replace(List<RecordHeader> headers, Headers replacement) {
-        headers.clear();
-        headers.addAll(fromKafka(replacement));
-    }
-
-    private static Headers toKafka(List<RecordHeader> headers) {
+    public static Headers toKafka(List<RecordHeader> headers) {
         Headers kafkas = new RecordHeaders();
         headers.forEach(header -> kafkas.add(header.name(), header.value()));
         return kafkas;
     }
 
-    static List<RecordHeader> fromKafka(@Nullable Headers kafkas) {
+    public static List<RecordHeader> fromKafka(@Nullable Headers kafkas) {
         List<RecordHeader> headers = new ArrayList<>();
         if (kafkas != null) {
             kafkas.forEach(header -> headers.add(new RecordHeader(header.key(), header.value())));

@@ -2,7 +2,6 @@ package io.rowlock.connector.compat;
 
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.OutgoingKafkaRecordMetadata;
-import io.rowlock.connector.outgoing.UpstreamRecord;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.kafka.api.IncomingKafkaRecordBatchMetadata;
 import io.smallrye.reactive.messaging.kafka.api.IncomingKafkaRecordMetadata;
@@ -20,9 +19,8 @@ import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
 /** Adapters for the metadata of SmallRye's Kafka connector. Use this class only if {@link ForeignTypes#HAS_SMALLRYE_METADATA}. */
-@SuppressWarnings("SameNameButDifferent")
-public // The imports are SmallRye's and Kafka's classes, not those of this package.
-final class SmallRyeMetadata {
+@SuppressWarnings("SameNameButDifferent") // The imports are SmallRye's and Kafka's classes, not those of this package.
+public final class SmallRyeMetadata {
 
     /** The consumer index and the group generation, which this connector does not report. */
     private static final int UNKNOWN = -1;

@@ -1,5 +1,6 @@
 package io.rowlock.connector.config;
 
+import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.connector.config.Attribute.Scope;
 import io.rowlock.connector.config.UnsupportedAttributes.Missing;
 import io.rowlock.connector.security.SecurityAttributes;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,9 +216,16 @@ public final class AttributeCheck {
             warn(attribute + " is not an attribute" + hint);
         } else if (hasSerde && !name.matches("(dead-letter-queue|delayed-retry-topic)\\..*")) {
             forSerdes.add(attribute);
-        } else {
+        } else if (!isFromDevService(attribute)) {
             unused.add(attribute);
         }
+    }
+
+    /** The Dev Service sets the registry's URL for all channels: as a default value in dev mode, and in its own source in tests. */
+    private boolean isFromDevService(Attribute attribute) {
+        ConfigValue value = root.getConfigValue(attribute.source());
+        return value.getValue() != null
+                && (value.getSourceOrdinal() < 0 || "DevServicesConfigSource".equals(value.getSourceName()));
     }
 
     private boolean anyChannelHasCustomSerde() {

@@ -3,6 +3,7 @@ package io.rowlock.connector.config;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.rowlock.connector.converter;
 
 import io.rowlock.connector.IncomingKafkaRecordMetadata;
+import io.rowlock.connector.config.ChannelSignatures;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import io.smallrye.reactive.messaging.keyed.KeyedMulti;

@@ -7,6 +7,7 @@ import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.Record;
 import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.queue.QueueBatch;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;

@@ -2,7 +2,7 @@ package io.rowlock.connector.fault;
 
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.support.HeaderText;
 import io.rowlock.ports.Clock;

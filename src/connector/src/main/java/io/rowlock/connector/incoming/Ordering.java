@@ -1,7 +1,7 @@
 package io.rowlock.connector.incoming;
 
 import io.rowlock.client.IncomingRecord;
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.rowlock.connector.observability;
 
 import io.rowlock.client.RowlockClient;
-import io.rowlock.connector.config.ConnectorAttributesCommonConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesCommonConfiguration;
 import io.smallrye.reactive.messaging.health.HealthReport.HealthReportBuilder;
 import org.jspecify.annotations.Nullable;
 

@@ -3,18 +3,22 @@ package io.rowlock.connector.outgoing;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.RecordHeader;
+import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.OutgoingKafkaRecordMetadata;
 import io.rowlock.connector.ProducerRecord;
 import io.rowlock.connector.Record;
 import io.rowlock.connector.SerializationFailureHandler;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.cloudevents.BinaryCloudEvents;
 import io.rowlock.connector.cloudevents.StructuredCloudEvents;
 import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.compat.SmallRyeMetadata;
+import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.config.ApplicationBeans;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.reply.ReplyConsumer;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.ce.OutgoingCloudEventMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,7 +115,7 @@ final class RecordEncoder {
 
     private OutgoingRecord encodePayload(
             Message<?> message, @Nullable Object payload, @Nullable OutgoingKafkaRecordMetadata<?> overrides) {
-        UpstreamRecord source = UpstreamRecord.of(message);
+        UpstreamRecord source = upstreamOf(message);
         OutgoingCloudEventMetadata<?> event =
                 message.getMetadata(OutgoingCloudEventMetadata.class).orElse(null);
         String target = overrides != null && overrides.getTopic() != null ? overrides.getTopic() : topic;
@@ -193,5 +197,17 @@ final class RecordEncoder {
             headers.addAll(overrides.getHeaders());
         }
         return headers;
+    }
+
+    /** Returns null for a message that derives from no record. */
+    private static @Nullable UpstreamRecord upstreamOf(Message<?> message) {
+        IncomingKafkaRecordMetadata<?, ?> source =
+                message.getMetadata(IncomingKafkaRecordMetadata.class).orElse(null);
+        if (source == null) {
+            return ForeignTypes.HAS_SMALLRYE_METADATA ? SmallRyeMetadata.upstream(message) : null;
+        }
+        return new UpstreamRecord(
+                ApiAccess.get().decoderOf(source).defersKeys() ? ApiAccess.get().recordOf(source) : source.getKey(),
+                source.getHeaders());
     }
 }

@@ -8,9 +8,9 @@ import io.rowlock.client.share.AcquiredRecord;
 import io.rowlock.client.share.ShareConsumer;
 import io.rowlock.connector.IncomingKafkaRecord;
 import io.rowlock.connector.ShareGroupAcknowledgement;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.FailureStrategy;
@@ -87,7 +87,7 @@ public final class QueueChannel implements Inbound {
         // The attribute check has rejected patterns and fixed partitions.
         Subscription.Topics topics = (Subscription.Topics) TopicSelection.of(config, Set.of());
         worker = new SerdeWorker(name);
-        decoder = new RecordDecoder(config, attributes, beans, worker);
+        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker);
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         failures = FailureStrategy.of(config, attributes, client, beans, null);
         client.connect();

@@ -1,11 +1,11 @@
 package io.rowlock.connector.reply;
 
 import io.rowlock.connector.KafkaRequestReply;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.Attribute;
 import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ClientConfigMapper;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.SerdeWorker;

@@ -3,7 +3,6 @@ package io.rowlock.connector.serde;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.Deserializer;
 import io.rowlock.connector.compat.ForeignTypes;
-import io.rowlock.connector.compat.KafkaTypes;
 import jakarta.enterprise.inject.spi.CDI;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +44,7 @@ public interface Decoder {
             deserializer.configure(attributes, isKey);
             return (topic, headers, bytes) -> bytes == null ? null : deserializer.deserialize(topic, bytes);
         }
-        Decoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaTypes.decoder(instance, isKey, attributes) : null;
+        Decoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaSerdes.decoder(instance, isKey, attributes) : null;
         if (kafkas == null) {
             throw UserClasses.wrongType(instance, "Deserializer");
         }

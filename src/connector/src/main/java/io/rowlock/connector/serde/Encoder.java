@@ -3,7 +3,6 @@ package io.rowlock.connector.serde;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.Serializer;
 import io.rowlock.connector.compat.ForeignTypes;
-import io.rowlock.connector.compat.KafkaTypes;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +51,7 @@ public interface Encoder {
             return (topic, headers, value) ->
                     value == null ? null : ((Serializer<Object>) serializer).serialize(topic, value);
         }
-        Encoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaTypes.encoder(instance, isKey, attributes) : null;
+        Encoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaSerdes.encoder(instance, isKey, attributes) : null;
         if (kafkas == null) {
             throw UserClasses.wrongType(instance, "Serializer");
         }

@@ -4,12 +4,11 @@ import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.DeserializationFailureHandler;
 import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.cloudevents.BinaryCloudEvents;
 import io.rowlock.connector.cloudevents.StructuredCloudEvents;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.SmallRyeRecords;
-import io.rowlock.connector.config.ApplicationBeans;
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
@@ -46,10 +45,11 @@ public final class RecordDecoder {
     /** The record of each recent failure. A failed conversion returns to the channel only as the reason of a nack. */
     private final Map<Throwable, IncomingRecord> unreadable = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /** @param failureHandlers finds a handler by its name, and returns null for null */
     public RecordDecoder(
             ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
-            ApplicationBeans beans,
+            Function<@Nullable String, @Nullable DeserializationFailureHandler<?>> failureHandlers,
             SerdeWorker worker) {
         this.worker = worker;
         keys = config.getKeyDeserializer()
@@ -58,8 +58,8 @@ public final class RecordDecoder {
         values = config.getValueDeserializer()
                 .map(name -> Decoder.of(name, false, attributes, worker))
                 .orElse(null);
-        keyFailures = beans.deserializationFailures(attributes.get("key-deserialization-failure-handler"));
-        valueFailures = beans.deserializationFailures(attributes.get("value-deserialization-failure-handler"));
+        keyFailures = failureHandlers.apply(attributes.get("key-deserialization-failure-handler"));
+        valueFailures = failureHandlers.apply(attributes.get("value-deserialization-failure-handler"));
         // As in SmallRye's connector, a dead-letter queue always receives the records that cannot be deserialized.
         failsOnUnreadable = config.getFailOnDeserializationFailure()
                 || config.getFailureStrategy().equals("dead-letter-queue");

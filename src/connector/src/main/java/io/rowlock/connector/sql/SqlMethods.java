@@ -73,7 +73,7 @@ public final class SqlMethods {
             context.removeLocal(MESSAGE);
         }
         try {
-            // The interceptor of @Retry runs inside the transaction, which would retain the writes of a failed attempt.
+            // The interceptor of @Retry runs inside the transaction, which would keep the writes of a failed attempt.
             return known.isRetried() ? runtime.inNewTransaction(attempt) : attempt.call();
         } finally {
             if (message != null) {

@@ -1,10 +1,10 @@
 package io.rowlock.connector.sql;
 
-import io.rowlock.connector.config.ConnectorAttributes;
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributes;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.TopicSelection;
-import io.rowlock.connector.converter.ChannelSignatures;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.Targeted;

@@ -3,9 +3,9 @@ package io.rowlock.connector.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
-import io.rowlock.connector.converter.ChannelSignatures;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.config.ChannelSignatures;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package io.rowlock.connector;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.testkit.project.Release;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;

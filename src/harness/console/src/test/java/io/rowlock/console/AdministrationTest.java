@@ -13,6 +13,8 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -43,6 +45,11 @@ class AdministrationTest extends OnOneNode {
         user.press("Edit retention.ms");
         user.fill("Value", "7200000" + ENTER);
         user.seesRow("retention.ms 7200000 (2 h)");
+        user.press("Edit retention.ms");
+        user.fill("Value", "3 moons" + ENTER);
+        user.sees("dialog [role=alert]", "such as 90s, 12h or 3d");
+        user.fill("Value", "3d" + ENTER);
+        user.seesRow("retention.ms 259200000 (3 d)");
         user.press("Reset retention.ms");
         user.confirm("Reset", "Reset retention.ms.");
         user.seesRow("retention.ms 604800000 (7 d)");
@@ -124,19 +131,38 @@ class AdministrationTest extends OnOneNode {
     }
 
     @Test
-    void showsParkedRowsOfTheOutbox() throws SQLException {
+    void retriesAndDiscardsParkedRows() throws SQLException {
         kafka.createTopic("receipts", 1, 1);
         try (Connection connection = node.postgres().connect();
                 Statement statement = connection.createStatement()) {
             statement.execute("SELECT rowlock.produce('receipts', 'ada', 'paid', NULL, 7)");
+            statement.execute("SELECT rowlock.produce('receipts', 'bob', 'lost', NULL, 9)");
         }
 
         user.open(node, "/outboxes");
         user.press("cluster");
         user.sees(".state", "No backlog");
-        user.press("Parked rows");
+        user.press("Parked rows (2)");
         user.seesRow("Unknown partition");
         user.seesRow("ada paid");
+        user.browser().screenshot("parked");
+
+        user.press(Objects.requireNonNull(
+                user.browser().find("tbody tr:last-child button.danger").getDomAttribute("aria-label")));
+        user.confirm("Discard", "Discarded row");
+        user.awaitRows(1);
+        Wait.result(kafka.admin()
+                .createPartitions(Map.of("receipts", NewPartitions.increaseTo(10)))
+                .all()
+                .toCompletionStage());
+        user.press(Objects.requireNonNull(user.browser().find("tbody button").getDomAttribute("aria-label")));
+        user.confirm("Retry", "to the outbox.");
+        user.sees(".state", "No parked rows");
+        Wait.await("the relay has written the row").untilAsserted(() -> {
+            user.open(node, "/topics/receipts/records");
+            user.sees(".status", "first");
+            assertThat(user.rows()).singleElement().asString().endsWith("7 0 ada paid");
+        });
     }
 
     @Test
@@ -160,6 +186,10 @@ class AdministrationTest extends OnOneNode {
         user.fill("Schema", "\"int\"");
         user.press("Register");
         user.sees("main h2", "Version 2");
+        user.choose("Compare", "Changes since version 1");
+        user.sees(".diff del", "- \"string\"");
+        user.sees(".diff ins", "+ \"int\"");
+        user.choose("Compare", "No comparison");
         user.choose("Version", "Version 1");
         user.sees("main pre", "\"string\"");
 
@@ -170,6 +200,36 @@ class AdministrationTest extends OnOneNode {
         user.choose("Show", "Deleted subjects");
         user.press("Delete <b>a/b</b>");
         user.fill("Type the name to confirm", "<b>a/b</b>" + ENTER);
+        user.sees(".state", "No matches");
+    }
+
+    @Test
+    void showsOnlyTheChangedLinesOfASchema() {
+        String schema =
+                "{'type':'record','name':'Order','fields':[%s{'name':'id','type':'%s'},{'name':'city','type':'string'}]}";
+        user.open(node, "/schemas");
+        user.press("Register schema");
+        user.fill("Subject", "compared-value");
+        user.fill("Schema", schema.formatted("", "int").replace('\'', '"'));
+        user.confirm("Register", "Registered the schema");
+        user.press("New version");
+        user.fill(
+                "Schema",
+                schema.formatted("{'name':'gift','type':'boolean','default':false},", "long")
+                        .replace('\'', '"'));
+        user.press("Register");
+        user.sees("main h2", "Version 2");
+
+        user.choose("Compare", "Changes since version 1");
+
+        user.sees("main", "6 lines added, 1 line removed.");
+        assertThat(user.browser().texts(".diff del")).containsExactly("- \"type\": \"int\"");
+        user.browser().screenshot("diff");
+        user.press("Delete subject");
+        user.confirm("Delete subject", "Deleted subject");
+        user.choose("Show", "Deleted subjects");
+        user.press("Delete compared-value");
+        user.fill("Type the name to confirm", "compared-value" + ENTER);
         user.sees(".state", "No matches");
     }
 

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.browser.Browser;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.wait.Wait;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WrapsDriver;
+import org.openqa.selenium.chromium.HasCdp;
 
 /** Uses the console with the keyboard alone: it reaches every control with the Tab key. Not thread-safe. */
 final class ConsoleUser implements AutoCloseable {
@@ -81,6 +85,29 @@ final class ConsoleUser implements AutoCloseable {
 
     void awaitRows(int count) {
         Wait.await("the table's rows").untilAsserted(() -> assertThat(rows()).hasSize(count));
+    }
+
+    /** Gives the page the size of a phone, or that of the window again. */
+    void usePhone(boolean isPhone) {
+        devTools(
+                isPhone ? "Emulation.setDeviceMetricsOverride" : "Emulation.clearDeviceMetricsOverride",
+                isPhone ? Map.of("width", 390, "height", 1100, "deviceScaleFactor", 1, "mobile", false) : Map.of());
+    }
+
+    void saveDownloadsIn(Path directory) {
+        devTools("Browser.setDownloadBehavior", Map.of("behavior", "allow", "downloadPath", directory.toString()));
+    }
+
+    private void devTools(String command, Map<String, Object> parameters) {
+        ((HasCdp) ((WrapsDriver) browser.find("html")).getWrappedDriver()).executeCdpCommand(command, parameters);
+    }
+
+    /** Whether the first match of a selector is within the window's width, and within its table cell. */
+    boolean isInView(String selector) {
+        return Boolean.TRUE.equals(browser.script("""
+                const box = arguments[0].getClientRects()[0], cell = arguments[0].closest('td').getBoundingClientRect()
+                return box.width > 0 && box.right <= Math.min(cell.right, innerWidth) + 1 && box.bottom <= cell.bottom + 1
+                """, browser.find(selector)));
     }
 
     void goBack() {

@@ -1,5 +1,6 @@
 package io.rowlock.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.openqa.selenium.Keys.ENTER;
 import static org.openqa.selenium.Keys.TAB;
 
@@ -9,7 +10,7 @@ import io.rowlock.testkit.tier.LongTier;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Uses the console of a secured node, as an administrator and as a user with one ACL. */
+/** Uses the console of a secured node, as an administrator and as a user with few ACLs. */
 @LongTier
 class LoginTest extends InChromium {
 
@@ -25,6 +26,7 @@ class LoginTest extends InChromium {
             user.open(node, "/users");
             logIn("admin", "wrong");
             user.browser().find(".login [role=alert]");
+            user.sees(".login", "This page does not use HTTPS");
             user.browser().screenshot("login");
             user.fill("Password", "admin-secret" + ENTER);
             user.sees("h1:focus", "Users");
@@ -33,6 +35,7 @@ class LoginTest extends InChromium {
             user.press("Log out");
             logIn("ada", "ada-secret");
             seesOnlyThatTopic();
+            encodesOnlyWithReadableSubjects();
             returnsToTheLoginWhenTheSessionEnds();
         }
     }
@@ -68,9 +71,30 @@ class LoginTest extends InChromium {
         user.press("Delete allow User:ada write orders");
         user.confirm("Delete ACL", "Deleted the ACL.");
         user.awaitRows(1);
+        user.press("Create ACLs");
+        user.fill("Principal", "ada");
+        user.fill("Name", "drafts");
+        user.check("Write");
+        user.confirm("Create", "Created 1 ACL");
+    }
+
+    /** Returns the status and the detail of a request that produces to a topic with a subject's schema. */
+    private String produceWith(String topic, String subject) {
+        return String.valueOf(user.browser().script("""
+                const body = JSON.stringify({ valueSubject: arguments[1], records: [{ value: '1' }] })
+                return fetch(`api/v1/topics/${arguments[0]}/records`, { method: 'POST', body })
+                    .then(async response => `${response.status} ${(await response.json()).detail}`)
+                """, topic, subject));
+    }
+
+    private void encodesOnlyWithReadableSubjects() {
+        assertThat(produceWith("drafts", "salaries-value")).startsWith("403").contains("salaries");
+        assertThat(produceWith("drafts", "drafts-value")).startsWith("404").contains("drafts-value");
     }
 
     private void seesOnlyThatTopic() {
+        user.sees("h1", "Topics");
+        user.press("ACLs");
         user.sees(".state", "Access denied");
         user.browser().screenshot("denied");
         user.press("Topics");

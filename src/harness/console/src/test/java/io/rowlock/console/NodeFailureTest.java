@@ -3,6 +3,7 @@ package io.rowlock.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.RowlockCluster;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
@@ -24,7 +25,7 @@ class NodeFailureTest extends InChromium {
                 user.open(cluster.node(1), "/");
                 user.sees(".stats", "Nodes up 3 of 3");
                 user.sees(".attention", "Nothing needs attention.");
-                chartsTheTraffic(kafka);
+                chartsTheTraffic(cluster.node(1), kafka);
 
                 showsThatAnotherNodeIsDown(cluster);
                 resumesATailAfterItsOwnNodeRestarts(cluster, kafka);
@@ -32,12 +33,20 @@ class NodeFailureTest extends InChromium {
         }
     }
 
-    private void chartsTheTraffic(KafkaData kafka) {
+    private void chartsTheTraffic(RowlockProcess node, KafkaData kafka) {
         Wait.await("the chart has a rate").untilAsserted(() -> {
             kafka.fill("orders", 0, 1);
             assertThat(user.browser().texts("[aria-label=Records] .legend"))
                     .anyMatch(legend -> legend.matches("Produced .*[1-9].*/s"));
         });
+        user.open(node, "/topics/orders/traffic");
+        Wait.await("the topic's chart has the earlier traffic")
+                .untilAsserted(() ->
+                        assertThat(user.browser().script("""
+                                return document.querySelector('.chart')?.ariaLabel ?? ''
+                                """)).asString().matches("Records .* peak of .*[1-9].*/s"));
+        user.browser().screenshot("topic-traffic");
+        user.open(node, "/");
     }
 
     private void showsThatAnotherNodeIsDown(RowlockCluster cluster) {

@@ -176,6 +176,18 @@ abstract class ConsumerProtocolContract extends BrokerContract {
         Member member = join();
         member.awaitPartitions(1);
         restart();
+        // The embedded broker forgets its members. A member that reads the record and closes before its next heartbeat
+        // is then fenced during its last commit, and stores nothing. A successful commit shows that it has rejoined.
+        TopicPartition partition = new TopicPartition(topic, 0);
+        Wait.await("the coordinator accepts the member")
+                .atMost(SteadyStream.PATIENCE)
+                .until(() -> member.consumer
+                        .commit(Map.of(partition, OffsetAndMetadata.of(0)))
+                        .replaceWith(true)
+                        .onFailure(NotAssignedException.class)
+                        .recoverWithItem(false)
+                        .await()
+                        .atMost(SteadyStream.PATIENCE));
         Producer producer = client.producer(ProducerConfig.defaults());
         producer.send(OutgoingRecord.of(topic, null, bytes("after"))).await().atMost(PATIENCE);
         Wait.until("the record is read", () -> !member.records().isEmpty());
@@ -186,7 +198,9 @@ abstract class ConsumerProtocolContract extends BrokerContract {
                         .committed(second.consumer.assignment())
                         .await()
                         .atMost(PATIENCE))
-                .hasSize(1);
+                .hasSize(1)
+                .hasEntrySatisfying(
+                        partition, committed -> assertThat(committed.offset()).isEqualTo(1));
         second.close();
     }
 }

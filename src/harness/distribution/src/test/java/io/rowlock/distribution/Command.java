@@ -65,6 +65,11 @@ final class Command implements AutoCloseable {
         Wait.until(line + " has stopped", () -> processes.stream().noneMatch(ProcessHandle::isAlive));
     }
 
+    /** Ends only the program itself, as kill -9 does. */
+    void kill() throws InterruptedException {
+        process.destroyForcibly().waitFor();
+    }
+
     private List<ProcessHandle> processes() {
         return process.isAlive()
                 ? Stream.concat(process.descendants(), Stream.of(process.toHandle()))

@@ -1,10 +1,16 @@
 package io.rowlock.distribution;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.testkit.wait.Wait;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 
 /** A user's shell in a project's directory. Its {@code mvn} is Maven 3.9, which Quarkus' dev mode needs. */
 record Terminal(Path directory, Map<String, String> environment) {
@@ -36,6 +42,31 @@ record Terminal(Path directory, Map<String, String> environment) {
                         "0",
                         "QUARKUS_ROWLOCK_DEVSERVICES_SHARED",
                         "false"));
+    }
+
+    Terminal with(Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(environment);
+        all.putAll(variables);
+        return new Terminal(directory, all);
+    }
+
+    /**
+     * Runs the commands of a {@code console} block. A command without output runs once. One with output is a query, which the reader
+     * repeats until it has the result.
+     */
+    void runAndCompare(String session, Callable<String> log) throws IOException, InterruptedException {
+        for (String step : session.substring("$ ".length()).split("\n\\$ ")) {
+            String command = step.lines().findFirst().orElseThrow();
+            String expected = step.substring(command.length()).strip();
+            if (expected.isEmpty()) {
+                assertThat(run(command)).as(command).isEmpty();
+            } else {
+                Wait.await(command)
+                        .pollInterval(Duration.ofMillis(500))
+                        .untilAsserted(() ->
+                                assertThat(run(command).strip()).as(log.call()).isEqualTo(expected));
+            }
+        }
     }
 
     Command start(String line) throws IOException {

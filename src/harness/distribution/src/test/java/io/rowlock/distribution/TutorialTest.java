@@ -8,11 +8,13 @@ import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the Quarkus tutorial block by block. Only the repository's URL, Rowlock's version and the HTTP port differ. */
+/** Follows the tutorials block by block. Only the repository's URL, Rowlock's version and the ports differ. */
 @LongTier
 @ExtendWith(SharedRepository.class)
 class TutorialTest {
@@ -51,31 +53,63 @@ class TutorialTest {
 
     @Test
     void leadsFromAnEmptyDirectoryToATestedService(PublishedRepository repository) throws Exception {
-        Pom root = Pom.ofModule(".");
-        String page = Files.readString(ProjectLayout.root().resolve("docs/get-started/quarkus-tutorial.md"))
-                .replace("file://${user.home}/rowlock-repository", repository.url())
-                .replace(root.values("version").get(0), repository.version())
-                .replace("localhost:8080", "localhost:" + port);
-        assertThat(page)
-                .contains("<quarkus.version>"
-                        + root.values("properties/quarkus.version").get(0) + "<");
         assertThat(project.localRepository().directory().resolve("io/rowlock")).doesNotExist();
 
-        for (Block block : TutorialPage.blocks(page)) {
-            switch (block.language()) {
-                case "sh" -> start(block.text());
-                case "text" -> awaitLog(block.text());
-                case "console" -> runAndCompare(block.text());
-                case "diff" -> editAndAwaitReload(block);
-                default -> project.write(block.file(), block.text());
-            }
-        }
+        follow(page("quarkus-tutorial.md", repository));
 
         Path application = project.directory().resolve("target/quarkus-app");
         assertThat(application.resolve("quarkus-run.jar")).exists();
         assertThat(application.resolve("lib/main"))
                 .isDirectoryContaining("glob:**rowlock-connector*")
                 .isDirectoryNotContaining("glob:**rowlock-{broker,embedded}*");
+    }
+
+    @Test
+    void eachPaymentHasOneReceiptAfterAKill(PublishedRepository repository, @TempDir Path scratch) throws Exception {
+        Block pom = TutorialPage.blocks(page("quarkus-tutorial.md", repository)).get(0);
+        project.write(pom.file(), pom.text());
+        try (UnpackedArchive archive = UnpackedArchive.in(scratch)) {
+            archive.startNode(archive.launcher().toString());
+            terminal = terminal.with(archive.clientVariables())
+                    .with(Map.of(
+                            "PATH",
+                            archive.launcher().getParent()
+                                    + File.pathSeparator
+                                    + terminal.environment().get("PATH")));
+
+            follow(page("exactly-once-tutorial.md", repository).replace("127.0.0.1:9092", archive.bootstrapServer()));
+
+            stopLatestCommand();
+            assertThat(terminal.run("rowlock sql --json \"SELECT next_offset FROM v_positions\""))
+                    .isEqualToIgnoringNewLines("[{\"next_offset\":300}]");
+        }
+    }
+
+    private String page(String name, PublishedRepository repository) throws IOException {
+        Pom root = Pom.ofModule(".");
+        String page = Files.readString(
+                        ProjectLayout.root().resolve("docs/get-started").resolve(name))
+                .replace("file://${user.home}/rowlock-repository", repository.url())
+                .replace(root.values("version").get(0), repository.version())
+                .replace("localhost:8080", "localhost:" + port);
+        if (page.contains("<project")) {
+            assertThat(page)
+                    .contains("<quarkus.version>"
+                            + root.values("properties/quarkus.version").get(0) + "<");
+        }
+        return page;
+    }
+
+    private void follow(String page) throws Exception {
+        for (Block block : TutorialPage.blocks(page)) {
+            switch (block.language()) {
+                case "sh" -> start(block.text());
+                case "text" -> awaitLog(block.text());
+                case "console" -> terminal.runAndCompare(block.text(), latest()::output);
+                case "diff" -> editAndAwaitReload(block);
+                default -> project.write(block.file(), block.text());
+            }
+        }
     }
 
     private Command latest() {
@@ -85,7 +119,7 @@ class TutorialTest {
     private void start(String command) throws Exception {
         stopLatestCommand();
         latest = terminal.start(command);
-        if (!command.contains("quarkus:dev")) {
+        if (!command.contains("quarkus:dev") && !command.strip().endsWith("quarkus-run.jar")) {
             latest().awaitSuccess();
         }
     }
@@ -102,24 +136,7 @@ class TutorialTest {
                         String log = latest().output();
                         return expected.matcher(log).find() || log.contains("Failed to start") || !latest().isAlive();
                     });
-            assertThat(latest().output()).containsPattern(expected);
-        }
-    }
-
-    /** A command without output runs once. One with output is a query, which the reader repeats until it has the result. */
-    private void runAndCompare(String session) throws Exception {
-        for (String step : session.substring("$ ".length()).split("\n\\$ ")) {
-            String command = step.lines().findFirst().orElseThrow();
-            String expected = step.substring(command.length()).strip();
-            if (expected.isEmpty()) {
-                assertThat(terminal.run(command)).as(command).isEmpty();
-            } else {
-                Wait.await(command)
-                        .pollInterval(POLL_INTERVAL)
-                        .untilAsserted(() -> assertThat(terminal.run(command))
-                                .as(latest().output())
-                                .isEqualTo(expected));
-            }
+            assertThat(latest().output()).containsPattern(expected).doesNotContain("the connector does not use");
         }
     }
 
@@ -128,6 +145,9 @@ class TutorialTest {
         String source = Files.readString(project.directory().resolve(diff.file()));
         assertThat(source).contains(side(diff, "-"));
         project.write(diff.file(), source.replace(side(diff, "-"), side(diff, "+")));
+        if (latest == null) {
+            return;
+        }
         Wait.await("the live reload").pollInterval(POLL_INTERVAL).untilAsserted(() -> {
             terminal.run("curl -s localhost:" + port);
             assertThat(latest().output()).contains("Live reload total time");

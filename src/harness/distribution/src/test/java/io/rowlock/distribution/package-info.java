@@ -1,4 +1,4 @@
-/** Tests that publish the libraries and use them from projects outside the checkout. */
+/** Tests that use the archive and the published libraries outside the checkout. */
 @NullMarked
 package io.rowlock.distribution;
 

@@ -62,10 +62,11 @@ final class BuildOptions {
         String name = parts[0];
         String value = parts.length == 2 ? parts[1] : "";
         switch (name) {
-            case "-jar" -> jar = Path.of(rest.next()).toAbsolutePath();
-            case "-o" -> set("Name", rest.next());
+            case "-jar" -> jar = Path.of(valueOf(name, rest)).toAbsolutePath();
+            case "-o" -> set("Name", valueOf(name, rest));
             case "--exclude-config" ->
-                exclusions.add(new Exclusion(Pattern.compile(rest.next()), Pattern.compile(rest.next())));
+                exclusions.add(
+                        new Exclusion(Pattern.compile(valueOf(name, rest)), Pattern.compile(valueOf(name, rest))));
             case "--add-modules" -> modules.add(value);
             case "--no-fallback" -> set("FallbackThreshold", "0");
             case "--initialize-at-run-time" -> set("ClassInitialization", suffixed(value, ":run_time"));
@@ -78,6 +79,13 @@ final class BuildOptions {
                 set(renamed, value);
             }
         }
+    }
+
+    private static String valueOf(String option, Iterator<String> rest) {
+        if (!rest.hasNext()) {
+            throw new IllegalArgumentException("The option " + option + " needs a value.");
+        }
+        return rest.next();
     }
 
     private static String suffixed(String list, String suffix) {

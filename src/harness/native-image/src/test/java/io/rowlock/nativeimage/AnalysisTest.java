@@ -1,8 +1,8 @@
 package io.rowlock.nativeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -45,7 +45,7 @@ class AnalysisTest {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assumeFalse(output.startsWith("The builder needs a JDK 25") && !"true".equals(System.getenv("CI")), output);
+        RequiredTool.isThere(!output.startsWith("The builder needs a JDK 25"), "JDK 25", output);
         assertThat(output)
                 .contains("unresolved type during parsing: " + Planted.First.class.getName())
                 .contains("unresolved type during parsing: " + Planted.Second.class.getName());

@@ -47,6 +47,13 @@ class BuildOptionsTest {
     }
 
     @Test
+    void namesTheOptionThatLacksAValue() {
+        assertThatThrownBy(() -> options.add(List.of("-jar"))).hasMessage("The option -jar needs a value.");
+        assertThatThrownBy(() -> options.add(List.of("--exclude-config", "a.jar")))
+                .hasMessage("The option --exclude-config needs a value.");
+    }
+
+    @Test
     void loadsTheJniClassesOfZstd(@TempDir Path directory) throws IOException {
         TestJars.write(
                 directory.resolve("lib/zstd-jni.jar"),

@@ -1,9 +1,8 @@
 package io.rowlock.nativeimage;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.nio.file.Files;
+import io.rowlock.testkit.project.RequiredTool;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,9 +16,7 @@ class RuntimeLibrariesTest {
     /** The compiler treats warnings as errors, so this also lints the C code. */
     @Test
     void providesEveryFunctionThatTheJdksLibrariesImportFromHotSpot(@TempDir Path directory) throws Exception {
-        assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/gcc")) || "true".equals(System.getenv("CI")),
-                "gcc is not installed");
+        RequiredTool.isThere(RequiredTool.isOnPath("gcc"), "gcc", "Debian: gcc");
         Path jdk = Path.of(System.getProperty("java.home"));
 
         new RuntimeLibraries(new Toolchain(Path.of("").toAbsolutePath(), jdk, directory))

@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;

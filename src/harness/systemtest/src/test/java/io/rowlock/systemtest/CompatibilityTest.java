@@ -16,12 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -37,36 +38,45 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Tests that {@code docs/reference/compatibility.md} matches a running node and the tests. To update the page after a
- * change, use {@code -Dtest=CompatibilityTest -Drowlock.docs.write=true}.
+ * Tests that {@code docs/reference/compatibility.md} and its related pages match a running node and the tests. To update
+ * them after a change, use {@code -Dtest=CompatibilityTest -Drowlock.docs.write=true}.
  */
 @ExtendWith(SharedBroker.class)
 class CompatibilityTest {
-    private static final Path PAGE = ProjectLayout.root().resolve("docs/reference/compatibility.md");
+    private static final Path DOCS = ProjectLayout.root().resolve("docs");
 
     private final Map<ApiKeys, ApiVersion> served = new TreeMap<>();
 
     @Test
-    void thePageSaysWhatTheNodeAndTheTestsSay(ServerProcess server) {
+    void thePagesSayWhatTheNodeAndTheTestsSay(ServerProcess server) {
         assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
         askForApis(server);
-        Map<String, String> parts = new LinkedHashMap<>();
-        parts.put("apis", apis());
-        parts.put("apis-not-served", apisNotServed());
+        check("reference/compatibility.md", Map.of("clients", clients(), "tools", tools()));
+        check("reference/kafka-apis.md", Map.of("apis", apis(), "apis-not-served", apisNotServed()));
+        check("reference/protocol-differences.md", Map.of("differences", differences()));
+        check("contributing/compatibility-tests.md", Map.of("client-tests", clientTests()));
+    }
+
+    /** {@link ConfigurationTest} writes this table from the definitions of the settings. */
+    @Test
+    void theTopicSettingsOnThePageAreThoseOfTheNode(ServerProcess server) throws IOException {
+        assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
         try (Admin admin = Clients.admin(server)) {
             String topic = Clients.topic(server, "compatibility", 1, Map.of());
-            parts.put("topic-settings", topicSettings(settings(admin, ConfigResource.Type.TOPIC, topic)));
+            String table = topicSettings(settings(admin, ConfigResource.Type.TOPIC, topic));
+            assertThat(Files.readString(DOCS.resolve("reference/configuration.md")))
+                    .contains("<!-- generated: topic-settings -->\n" + table + "<!-- end -->");
         }
-        parts.put("clients", clients());
-        parts.put("tools", tools());
-        parts.put("differences", differences());
-        GeneratedParts page = new GeneratedParts(PAGE);
+    }
+
+    private static void check(String path, Map<String, String> parts) {
+        GeneratedParts page = new GeneratedParts(DOCS.resolve(path));
         String expected = page.with(parts);
         if (Boolean.getBoolean("rowlock.docs.write")) {
             page.write(expected);
         } else {
             assertThat(page.text())
-                    .as("regenerate the page with -Dtest=CompatibilityTest -Drowlock.docs.write=true")
+                    .as("regenerate %s with -Dtest=CompatibilityTest -Drowlock.docs.write=true", path)
                     .isEqualTo(expected);
         }
     }
@@ -163,6 +173,15 @@ class CompatibilityTest {
     }
 
     private static String clients() {
+        Map<String, Set<String>> versions = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        proofs().forEach(proof -> versions.computeIfAbsent(proof.client(), client -> new TreeSet<>())
+                .add(proof.version()));
+        MarkdownTable table = new MarkdownTable("client or tool", "tested versions");
+        versions.forEach((client, tested) -> table.row(client, String.join("; ", tested)));
+        return table.toString();
+    }
+
+    private static String clientTests() {
         MarkdownTable table = new MarkdownTable("client or tool", "version", "what was run", "test");
         testClasses()
                 .flatMap(test -> Arrays.stream(test.getAnnotationsByType(Proves.class))
@@ -175,27 +194,39 @@ class CompatibilityTest {
         return table.toString();
     }
 
-    /** The tools that {@link KafkaToolListTest} runs. */
+    /** The scripts whose tools {@link KafkaToolListTest} runs. A script is unsupported only if all its calls fail. */
     private static String tools() {
-        MarkdownTable table = new MarkdownTable("tool", "arguments", "works", "error message");
-        for (String line : KafkaToolListTest.table().lines().toList()) {
-            String[] cells = line.split("\\|", -1);
-            if (line.startsWith("#")
-                    || cells.length != 4
-                    || cells[2].contains("verdict")
-                    || cells[2].contains("internal")) {
-                continue;
-            }
-            String tool = cells[0].strip();
-            String verdict = cells[2].strip();
-            boolean refused = verdict.equals("refused");
-            table.row(
-                    tool.substring(tool.lastIndexOf('.') + 1),
-                    code(cells[1].strip().replace("@server", "--bootstrap-server …")),
-                    refused ? "no" : verdict.equals("local") ? "needs no broker" : "yes",
-                    refused ? cells[3].strip() : "");
-        }
+        Map<String, Set<String>> verdicts = new TreeMap<>();
+        rows(KafkaToolListTest.table())
+                .skip(1)
+                .forEach(row -> verdicts.computeIfAbsent(
+                                row.get(0).substring(row.get(0).lastIndexOf('.') + 1), tool -> new TreeSet<>())
+                        .add(row.get(2)));
+        List<List<String>> scripts =
+                rows(KafkaToolListTest.resource("/kafka-scripts.csv")).toList();
+        assertThat(scripts).map(row -> row.get(0)).containsExactlyInAnyOrderElementsOf(verdicts.keySet());
+
+        MarkdownTable table = new MarkdownTable("script", "works", "note");
+        scripts.stream()
+                .filter(row -> !row.get(1).isEmpty())
+                .sorted(Comparator.comparing(row -> row.get(1)))
+                .forEach(row -> table.row(
+                        code(row.get(1)), works(Objects.requireNonNull(verdicts.get(row.get(0)))), row.get(2)));
         return table.toString();
+    }
+
+    private static String works(Set<String> verdicts) {
+        if (verdicts.equals(Set.of("refused"))) {
+            return "no";
+        }
+        return verdicts.equals(Set.of("local")) ? "uses no node" : "yes";
+    }
+
+    private static Stream<List<String>> rows(String table) {
+        return table.lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line ->
+                        Arrays.stream(line.split("\\|", -1)).map(String::strip).toList());
     }
 
     /** The differences that {@code DifferentialTest} accepts. */

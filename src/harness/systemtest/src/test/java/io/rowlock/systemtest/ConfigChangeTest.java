@@ -334,7 +334,7 @@ class ConfigChangeTest {
             // No configuration sets this logger's level, so removing the level restores the previous one. Apache
             // Kafka's broker starts here without a log4j configuration, and has only the root logger.
             boolean named = Target.current() == Target.ROWLOCK;
-            String logger = named ? "io.rowlock.broker.DynamicBrokerSettings" : "root";
+            String logger = named ? "io.rowlock.broker.assembly.DynamicBrokerSettings" : "root";
             assertThat(entry(admin, LOGGERS, logger).source()).isEqualTo(ConfigSource.DYNAMIC_BROKER_LOGGER_CONFIG);
             String before = entry(admin, LOGGERS, logger).value();
             change(admin, LOGGERS, op(OpType.SET, logger, "WARN"));
@@ -360,7 +360,7 @@ class ConfigChangeTest {
     void aFinerLevelShowsInTheOutput() {
         assumeThat(Target.current()).isEqualTo(Target.ROWLOCK);
         try (Admin admin = Clients.admin(server)) {
-            String logger = "io.rowlock.broker.DynamicBrokerSettings";
+            String logger = "io.rowlock.broker.assembly.DynamicBrokerSettings";
             change(admin, LOGGERS, op(OpType.SET, logger, "ERROR"));
             change(admin, NODE, op(OpType.SET, "log.retention.bytes", "777777"));
             change(admin, LOGGERS, op(OpType.SET, logger, "INFO"));

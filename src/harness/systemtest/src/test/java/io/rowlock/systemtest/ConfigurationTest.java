@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.NodeConfigs;
 import io.rowlock.broker.config.Setting;
+import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.group.GroupConfigs;
-import io.rowlock.node.config.NodeKey;
+import io.rowlock.node.config.NodeKeys;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,7 @@ class ConfigurationTest {
         Map<String, String> parts = new LinkedHashMap<>();
         parts.put("node-settings", nodeSettings());
         parts.put("broker-settings", brokerSettings());
+        parts.put("topic-settings", topicSettings());
         parts.put("group-settings", groupSettings());
         parts.put("kafka-names", kafkaNames());
         parts.put("inactive-settings", inactiveSettings());
@@ -53,7 +56,7 @@ class ConfigurationTest {
 
     private static String nodeSettings() {
         MarkdownTable table = new MarkdownTable("setting", "default", "what it does");
-        NodeKey.ALL.forEach(key ->
+        NodeKeys.ALL.forEach(key ->
                 table.row("`" + key.name() + "`", CompatibilityTest.code(key.defaultValue()), key.description()));
         return table.toString();
     }
@@ -70,13 +73,20 @@ class ConfigurationTest {
         return table.toString();
     }
 
+    private static String topicSettings() {
+        return settings("topic setting", TopicConfigs.all().stream().sorted(Comparator.comparing(Setting::name)));
+    }
+
     private static String groupSettings() {
-        MarkdownTable table = new MarkdownTable("group setting", "default", "what it does");
-        GroupConfigs.all()
-                .forEach(setting -> table.row(
-                        "`" + setting.name() + "`",
-                        CompatibilityTest.code(Objects.requireNonNullElse(setting.defaultValue(), "")),
-                        setting.fullDocumentation()));
+        return settings("group setting", GroupConfigs.all().stream());
+    }
+
+    private static String settings(String kind, Stream<Setting> settings) {
+        MarkdownTable table = new MarkdownTable(kind, "default", "what it does");
+        settings.forEach(setting -> table.row(
+                "`" + setting.name() + "`",
+                CompatibilityTest.code(Objects.requireNonNullElse(setting.defaultValue(), "")),
+                setting.fullDocumentation()));
         return table.toString();
     }
 

@@ -7,6 +7,7 @@ import io.rowlock.systemtest.group.MemberEvent;
 import io.rowlock.systemtest.group.MemberEvent.Kind;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;

@@ -193,10 +193,14 @@ class KafkaToolListTest {
 
     /** The table as it is in the file. */
     static String table() {
-        try (InputStream table = Objects.requireNonNull(KafkaToolListTest.class.getResourceAsStream(TABLE))) {
-            return new String(table.readAllBytes(), StandardCharsets.UTF_8);
+        return resource(TABLE);
+    }
+
+    static String resource(String name) {
+        try (InputStream text = Objects.requireNonNull(KafkaToolListTest.class.getResourceAsStream(name))) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + TABLE, e);
+            throw new UncheckedIOException("cannot read " + name, e);
         }
     }
 }

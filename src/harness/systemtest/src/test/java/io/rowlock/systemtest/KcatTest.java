@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.project.RequiredTool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

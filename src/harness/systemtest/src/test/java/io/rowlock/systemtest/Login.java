@@ -2,6 +2,7 @@ package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.testkit.project.RequiredTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.RequiredTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -119,6 +119,65 @@ class OutboxTest {
     }
 
     @Test
+    void typedKeysAndValuesAreWrittenAsTheirText() throws SQLException {
+        String id = "123e4567-e89b-12d3-a456-426614174000";
+        Map<String, String> keys = Map.of(
+                "'k'",
+                "k",
+                "'k'::bytea",
+                "k",
+                "'k'::varchar",
+                "k",
+                "NULL",
+                "NULL",
+                "7::smallint",
+                "7",
+                "-7",
+                "-7",
+                "5000000000",
+                "5000000000",
+                "'" + id + "'::uuid",
+                id);
+        Map<String, String> values = Map.of(
+                "'007'",
+                "007",
+                "'v'::bytea",
+                "v",
+                "NULL",
+                "NULL",
+                "NULL::jsonb",
+                "NULL",
+                "'{\"é\":1}'::json",
+                "{\"é\":1}",
+                "jsonb_build_object('é', 1)",
+                "{\"é\": 1}");
+        List<String> calls = new ArrayList<>();
+        List<String> expected = new ArrayList<>();
+        keys.forEach((key, keyText) -> values.forEach((value, valueText) -> {
+            calls.add("SELECT rowlock.produce('typed', " + key + ", " + value + ")");
+            expected.add(keyText + "=" + valueText);
+        }));
+        calls.add(
+                "PREPARE untyped AS SELECT rowlock.produce('typed', $1, $2, $3, $4); EXECUTE untyped('007', '{ }', NULL, 0)");
+        expected.add("007={ }");
+        broker.createTopic("typed", 1);
+        // A repeated installation revokes the rights of the first part, and must grant them again.
+        OutboxDatabase.run(shop.owner(), InstallScript.text());
+
+        shop.run(calls.toArray(String[]::new));
+
+        assertThat(records("typed", 1))
+                .map(each -> text(each.key()) + "=" + text(each.value()))
+                .isEqualTo(expected);
+        OutboxDatabase.run(postgres.access(), "CREATE ROLE reader LOGIN PASSWORD 'reader'");
+        OutboxDatabase.run(shop.owner(), "GRANT USAGE ON SCHEMA rowlock TO reader");
+        PostgresAccess reader = new PostgresAccess(shop.owner().url(), "reader", "reader");
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(() -> OutboxDatabase.run(reader, call))
+                        .hasMessageStartingWith("42501"));
+    }
+
+    @Test
     void relaysOnlyCommittedRowsAndDoesNotWaitForAnOpenTransaction() throws SQLException {
         OutboxDatabase.run(shop.owner(), """
                 CREATE TABLE orders (name text);

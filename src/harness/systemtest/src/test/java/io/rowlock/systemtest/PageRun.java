@@ -25,20 +25,17 @@ final class PageRun implements AutoCloseable {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
     private static final Pattern FILE_NAME = Pattern.compile("(?:#|//) (\\w+\\.\\w+)\n");
 
-    /** The tests have Kafka's jars without its scripts. kcat's default of 5 s for metadata is too short on a busy machine. */
-    private static final String FUNCTIONS = """
-            kafka-topics.sh() {
-                java -XX:TieredStopAtLevel=1 -cp "$KAFKA_HOME/libs/*" org.apache.kafka.tools.TopicCommand "$@"
-            }
-            kcat() { command kcat -m 60 "$@"; }
-            """;
+    /** kcat's default of 5 s for metadata is too short on a busy machine. */
+    private static final String KCAT = "kcat() { command kcat -m 60 \"$@\"; }\n";
 
     private final Path directory;
     private final List<String> environment;
+    private final String functions;
     private final List<RunningCommand> background = new ArrayList<>();
 
     PageRun(ServerProcess broker, PostgresAccess database) throws IOException {
         directory = Files.createDirectories(TestServers.freshHome("page"));
+        functions = QuickstartTest.definitions(broker) + KCAT;
         URI url = URI.create(database.url().substring("jdbc:".length()));
         environment = List.of(
                 "PATH=" + Path.of(ServerProcess.java()).getParent() + ":/usr/bin:/bin",
@@ -108,7 +105,7 @@ final class PageRun implements AutoCloseable {
     private List<String> command(String script) {
         List<String> command = new ArrayList<>(List.of("env", "-i"));
         command.addAll(environment);
-        command.addAll(List.of("bash", "-ec", "cd \"$0\"\n" + FUNCTIONS + script, directory.toString()));
+        command.addAll(List.of("bash", "-ec", "cd \"$0\"\n" + functions + script, directory.toString()));
         return command;
     }
 

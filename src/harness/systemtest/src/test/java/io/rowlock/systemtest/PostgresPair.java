@@ -4,6 +4,7 @@ import io.rowlock.systemtest.process.InstalledPostgres;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.RequiredTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

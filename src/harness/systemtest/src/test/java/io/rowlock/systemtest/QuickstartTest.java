@@ -14,11 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the commands in the {@code console} blocks of a page, and compares their output with the page. */
+/** Runs the commands in the {@code console} blocks of the README, and compares their output with the page. */
 @ExtendWith(SharedBroker.class)
 @LongTier
 class QuickstartTest {
@@ -26,24 +25,26 @@ class QuickstartTest {
 
     /** Runs a script in which {@code rowlock} is the packaged node. The variable keeps it away from the default address. */
     static CommandResult shell(ServerProcess server, String script) {
+        return CommandResult.of(List.of("bash", "-o", "pipefail", "-c", definitions(server) + script), "");
+    }
+
+    /** Shell code that defines {@code rowlock} as a client of this server. */
+    static String definitions(ServerProcess server) {
         String rowlock = RowlockProcess.in(
                         TestServers.freshHome("command"), List.of("-XX:TieredStopAtLevel=1"), Map.of())
                 .commandLine()
                 .stream()
                 .map(word -> "'" + word + "'")
                 .collect(Collectors.joining(" "));
-        String definitions = "export ROWLOCK_CLI_BOOTSTRAP_SERVER=" + server.bootstrap() + "\nrowlock() { " + rowlock
+        return "export ROWLOCK_CLI_BOOTSTRAP_SERVER=" + server.bootstrap() + "\nrowlock() { " + rowlock
                 + " \"$@\"; }\n";
-        return CommandResult.of(List.of("bash", "-o", "pipefail", "-c", definitions + script), "");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/get-started/quickstart.md"})
-    void commandsPrintWhatThePageShows(String page, ServerProcess server) throws IOException {
+    @Test
+    void commandsPrintWhatTheReadmeShows(ServerProcess server) throws IOException {
         String suffix = Clients.uniqueName("");
-        String text = Files.readString(ProjectLayout.root().resolve(page))
-                .replace("greetings", "greetings" + suffix)
-                .replace("readers", "readers" + suffix);
+        String text =
+                Files.readString(ProjectLayout.root().resolve("README.md")).replace("greetings", "greetings" + suffix);
         List<Step> steps = steps(text);
         assertThat(steps).anyMatch(step -> !step.output().isEmpty());
 

@@ -6,6 +6,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real registry clients, which write through one node and read through another, and the guide's import. */
+@Proves(
+        client = "confluent-kafka's schema registry client",
+        version = "2.14.0",
+        what = "Avro, Protobuf and JSON Schema serializers; administration")
+@Proves(client = "@kafkajs/confluent-schema-registry", version = "4.1.0", what = "Avro, Protobuf and JSON Schema")
 @LongTier
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SchemaRegistryTest {
@@ -128,7 +134,7 @@ class SchemaRegistryTest {
                 .allMatch(response -> response.startsWith("200"));
         String before = second.get("/schemas?deleted=true");
         List<String> scripts = Pattern.compile("(?ms)^```bash\n(.*?)^```$")
-                .matcher(Files.readString(ProjectLayout.root().resolve("docs/develop/schema-registry.md")))
+                .matcher(Files.readString(ProjectLayout.root().resolve("docs/deploy/migrating-schemas.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

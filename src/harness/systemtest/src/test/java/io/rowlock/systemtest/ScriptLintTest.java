@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.RequiredTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ class ScriptLintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/quarkus/deployment/src/main/resources/dev-ui", "src/node/src/main/resources/console"})
+    @ValueSource(strings = {"src/quarkus/deployment/src/main/resources/dev-ui", "src/http/src/main/resources/console"})
     void eslintAcceptsBrowserCode(String directory) {
         Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
         List<String> command = List.of(
@@ -76,7 +77,7 @@ class ScriptLintTest {
                 "node",
                 installed.resolve("node_modules/openapi-typescript/bin/cli.js").toString(),
                 ProjectLayout.root()
-                        .resolve("src/node/src/main/resources/openapi.yaml")
+                        .resolve("src/http/src/main/resources/openapi.yaml")
                         .toString(),
                 "--output=" + installed.resolve("openapi.d.ts"));
         CommandResult.of(generateTypes, "").expectSuccess();

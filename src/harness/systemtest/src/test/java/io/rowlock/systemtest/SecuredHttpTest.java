@@ -18,6 +18,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.Base64;
 import javax.net.ssl.SSLContext;
@@ -98,7 +101,30 @@ class SecuredHttpTest {
             assertThat(stream.statusCode()).isEqualTo(200);
             process.stop();
             assertThat(process.standardOutput()).doesNotContain("ERROR", "Exception", "Unrecognized", PASSWORD);
+
+            process.start();
+            logOut(process, cookie);
         }
+    }
+
+    private void logOut(RowlockProcess process, String cookie) throws SQLException {
+        HttpRequest.Builder logout =
+                request("/api/v1/session").header("Cookie", cookie).DELETE();
+        assertThat(topics("Cookie", cookie).statusCode()).isEqualTo(200);
+        try (Connection blocker = process.postgres().connect();
+                Statement statement = blocker.createStatement()) {
+            blocker.setAutoCommit(false);
+            statement.execute("LOCK TABLE rowlock.entry IN SHARE MODE");
+            HttpResponse<String> unstored = send(logout);
+            assertThat(unstored.statusCode()).isEqualTo(503);
+            assertThat(unstored.headers().firstValue("Set-Cookie").orElseThrow())
+                    .contains("Max-Age=0");
+        }
+        Wait.await("the logout").until(() -> send(logout).statusCode() == 204);
+
+        process.kill();
+        process.start();
+        assertThat(topics("Cookie", cookie).statusCode()).isEqualTo(401);
     }
 
     /** Logs in with each method, and returns a session's cookie. */

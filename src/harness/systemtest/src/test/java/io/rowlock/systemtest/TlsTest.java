@@ -8,6 +8,7 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Files;

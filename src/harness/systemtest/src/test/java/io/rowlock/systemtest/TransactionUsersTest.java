@@ -32,9 +32,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests Kafka's tools for transactions, and a commit by another producer, on a node that is killed meanwhile. */
 @Proves(
-        client = "kafka-transactions, TransactionalMessageCopier",
+        client = "Kafka's command line tools",
         version = "4.4.0",
-        what = "every subcommand on an open transaction; an exact copy with random aborts, copier and broker killed")
+        what = "every subcommand of `kafka-transactions.sh` on an open transaction;"
+                + " an exact copy with random aborts, copier and broker killed")
 @SafetyTier
 class TransactionUsersTest {
     private static final int RECORDS = 2_000;

@@ -1,5 +1,6 @@
 package io.rowlock.testkit;
 
+import io.rowlock.testkit.project.ProjectLayout;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -21,13 +23,11 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * A class loader for a package and its subpackages with one injected defect. It changes sources of the module under
- * test, compiles them in memory, and loads them with the rest of the package alongside the real classes. Tests can thus
+ * A class loader for a package and its subpackages with one injected defect. It changes main sources,
+ * compiles them in memory, and loads them with the rest of the package alongside the real classes. Tests can thus
  * show that they would find the defect, without hooks in the code. Thread-safe, as class loaders are.
  */
 public final class Mutant extends ClassLoader {
-
-    private static final Path SOURCES = Path.of("src/main/java");
 
     static {
         registerAsParallelCapable();
@@ -51,10 +51,20 @@ public final class Mutant extends ClassLoader {
         Map<String, String> sources = new LinkedHashMap<>();
         for (Change change : changes) {
             String path = (prefix + change.className()).replace('.', '/') + ".java";
-            String before = sources.containsKey(path) ? sources.get(path) : Files.readString(SOURCES.resolve(path));
+            String before = sources.containsKey(path) ? sources.get(path) : read(path);
             sources.put(path, change(before, change));
         }
         compile(sources);
+    }
+
+    private static String read(String path) throws IOException {
+        try (Stream<Path> modules = Files.list(ProjectLayout.root().resolve("src"))) {
+            return Files.readString(
+                    modules.map(module -> module.resolve("src/main/java").resolve(path))
+                            .filter(Files::exists)
+                            .findAny()
+                            .orElseThrow(() -> new IllegalArgumentException("No module has the source " + path)));
+        }
     }
 
     private static String change(String source, Change change) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Decides which batches and records compaction retains, by the rules of Kafka's log cleaner (KIP-534 for tombstones and
+ * Decides which batches and records compaction keeps, by the rules of Kafka's log cleaner (KIP-534 for tombstones and
  * markers). Batches must be passed in offset order. Not thread-safe.
  */
 public final class BatchFilter {
@@ -23,11 +23,11 @@ public final class BatchFilter {
         KEEP_WITH_HORIZON,
         /** Decide for each record. */
         FILTER,
-        /** Remove all its records. The batch is dropped unless it must be retained as an empty batch. */
+        /** Remove all its records. The batch is dropped unless it must be kept as an empty batch. */
         CLEAR
     }
 
-    /** Retains all tombstones and markers, regardless of their age. */
+    /** Keeps all tombstones and markers, regardless of their age. */
     public static final long NO_HORIZON_REACHED = Long.MIN_VALUE;
 
     private final OffsetMap offsets;
@@ -42,7 +42,7 @@ public final class BatchFilter {
     private int leaderEpoch = Integer.MIN_VALUE;
     private boolean beginsEpoch;
 
-    /** The producers whose transaction is open in a retained producer snapshot, until their next marker. */
+    /** The producers whose transaction is open in a kept producer snapshot, until their next marker. */
     private final Set<Long> openInSnapshot = new HashSet<>();
 
     private boolean endsSnapshotTransaction;
@@ -106,7 +106,7 @@ public final class BatchFilter {
         return marker.count() == 0 || marker.deleteHorizon() <= horizonReached ? Decision.CLEAR : Decision.KEEP;
     }
 
-    /** Whether to retain a record of a batch whose decision was {@link Decision#FILTER}. */
+    /** Whether to keep a record of a batch whose decision was {@link Decision#FILTER}. */
     public boolean shouldRetainRecord(RecordBatch batch, RecordReader record) {
         ByteBuf key = record.key();
         if (key == null || record.offset() < offsets.get(key)) {
@@ -117,10 +117,10 @@ public final class BatchFilter {
     }
 
     /**
-     * Whether the last decided batch must be retained even without records.
+     * Whether the last decided batch must be kept even without records.
      *
      * <p>The first batch of a leader epoch must be, because followers learn epoch start offsets only from batches. A
-     * later start would let a former leader retain divergent records. So must a batch that carries its producer's last
+     * later start would let a former leader keep divergent records. So must a batch that carries its producer's last
      * sequence or epoch. So must a marker whose transaction is open in a producer snapshot, because a replay from that
      * snapshot would never end the transaction.
      */

@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Writes the batches that compaction retains into one new segment. The files have the suffix {@code .cleaned}, so
+ * Writes the batches that compaction keeps into one new segment. The files have the suffix {@code .cleaned}, so
  * recovery never loads them. Not thread-safe.
  */
 final class CleanedSegmentWriter implements Closeable {

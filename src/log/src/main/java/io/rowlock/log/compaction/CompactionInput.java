@@ -1,8 +1,8 @@
 package io.rowlock.log.compaction;
 
+import io.rowlock.log.LogCleanup;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.LogView;
-import io.rowlock.log.PartitionLog;
 import io.rowlock.log.producer.ProducerLastBatch;
 import java.nio.file.Path;
 import java.util.Map;
@@ -19,7 +19,7 @@ public final class CompactionInput {
 
     /**
      * @param firstUnstableOffset where the first open transaction begins, or {@link Long#MAX_VALUE}
-     * @param mayRemoveTombstones see {@link PartitionLog#captureCompaction}
+     * @param mayRemoveTombstones see {@link LogCleanup#captureCompaction}
      */
     public CompactionInput(
             Path directory,

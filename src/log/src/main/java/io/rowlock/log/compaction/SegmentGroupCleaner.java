@@ -137,7 +137,7 @@ final class SegmentGroupCleaner implements Closeable {
     }
 
     /**
-     * Removes all records of a batch. The group's last batch is retained as an empty batch, so that the segment ends
+     * Removes all records of a batch. The group's last batch is kept as an empty batch, so that the segment ends
      * where the next one begins. A gap between segments then always means data loss.
      */
     private void removeRecords(CleanerScan at, RecordBatch batch) throws IOException {

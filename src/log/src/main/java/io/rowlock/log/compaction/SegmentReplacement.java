@@ -1,6 +1,6 @@
 package io.rowlock.log.compaction;
 
-import io.rowlock.log.PartitionLog;
+import io.rowlock.log.LogCleanup;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
@@ -13,11 +13,11 @@ import java.util.List;
  * Replaces adjacent segments with one compacted segment. A crash at any step leaves either the old segments or the new
  * one.
  * <ol>
- *   <li>The owner thread accepts the replacement: {@link PartitionLog#beginReplacement}.
+ *   <li>The owner thread accepts the replacement: {@link LogCleanup#beginReplacement}.
  *   <li>A pool thread marks the new files as valid: {@link #commit}.
- *   <li>The owner thread publishes the new segment: {@link PartitionLog#publishReplacement}.
+ *   <li>The owner thread publishes the new segment: {@link LogCleanup#publishReplacement}.
  *   <li>A pool thread renames the old and the new files: {@link #finishRenames}.
- *   <li>The owner thread ends the replacement: {@link PartitionLog#endReplacement}.
+ *   <li>The owner thread ends the replacement: {@link LogCleanup#endReplacement}.
  * </ol>
  */
 public final class SegmentReplacement {
@@ -48,7 +48,7 @@ public final class SegmentReplacement {
         return old.stream().anyMatch(segment -> segment.baseOffset() == baseOffset);
     }
 
-    /** Returns the old segments for deletion. The producer snapshot at the new segment's base offset is retained. */
+    /** Returns the old segments for deletion. The producer snapshot at the new segment's base offset is kept. */
     public List<Segment> detachOldSegments() {
         old.get(0).retainSnapshot();
         return old;

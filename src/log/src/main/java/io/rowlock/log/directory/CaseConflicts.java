@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Prevents partitions such as {@code Orders-0} and {@code orders-0} from sharing a directory on a file system that ignores case, as
- * those of macOS and Windows do by default. The first partition retains the directory. Thread-safe.
+ * those of macOS and Windows do by default. The first partition keeps the directory. Thread-safe.
  */
 final class CaseConflicts {
 

@@ -81,7 +81,7 @@ record LogCheckpoints(
     /** Removes the offsets of missing logs, and of partitions that have none of these directories. */
     void removeStale(List<MissingLog> missingLogs, Set<String> directoryNames) {
         for (MissingLog missing : missingLogs) {
-            // A directory that still exists retains its log start offset.
+            // A directory that still exists keeps its log start offset.
             recoveryPoints.remove(missing.partition());
             cleaner.remove(missing.partition());
             highWatermarks.remove(missing.partition());

@@ -352,7 +352,10 @@ public final class LogDirectory implements AutoCloseable {
         /** Reads the current offsets of {@code log}. Call it on the log's owner thread. */
         public static Checkpoint of(PartitionLog log, long highWatermark) {
             return new Checkpoint(
-                    log.recoveryPoint(), log.view().logStartOffset(), highWatermark, log.truncationCount());
+                    log.durability().recoveryPoint(),
+                    log.view().logStartOffset(),
+                    highWatermark,
+                    log.truncationCount());
         }
     }
 

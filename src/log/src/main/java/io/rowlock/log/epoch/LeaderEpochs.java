@@ -47,7 +47,7 @@ public final class LeaderEpochs {
 
     /**
      * Returns a copy in which {@code epoch} begins at {@code start}. The epoch must not be below the latest one. A
-     * known epoch retains its earlier start. Epochs that begin at or after {@code start} have no records and are
+     * known epoch keeps its earlier start. Epochs that begin at or after {@code start} have no records and are
      * removed.
      */
     public LeaderEpochs assign(int epoch, long start) {

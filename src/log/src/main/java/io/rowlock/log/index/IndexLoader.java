@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Reads a segment's index files at startup, and retains the entries that can be trusted. */
+/** Reads a segment's index files at startup, and keeps the entries that can be trusted. */
 public final class IndexLoader {
 
     private IndexLoader() {}

@@ -48,7 +48,7 @@ public final class OffsetIndexEntries {
         count++;
     }
 
-    /** Retains only the first {@code newCount} entries. */
+    /** Keeps only the first {@code newCount} entries. */
     void truncate(int newCount) {
         entries = Arrays.copyOf(entries, newCount * 2);
         count = newCount;

@@ -226,7 +226,7 @@ public final class ProducerState {
                         entry.txnFirstOffset() < 0 && nowMillis - entry.lastTimestamp() > config.expirationMillis());
     }
 
-    /** The batch that compaction must retain for each producer, by producer id. */
+    /** The batch that compaction must keep for each producer, by producer id. */
     public Map<Long, ProducerLastBatch> lastBatches() {
         Map<Long, ProducerLastBatch> lastBatches = new HashMap<>();
         producers.forEach((id, entry) -> {

@@ -32,7 +32,7 @@ public final class ExpiryCheck {
         this.scanBytesMax = scanBytesMax;
     }
 
-    /** Whether it retained a segment only because of the scan limit. The next check continues there. */
+    /** Whether it kept a segment only because of the scan limit. The next check continues there. */
     public boolean isIncomplete() {
         return incomplete;
     }

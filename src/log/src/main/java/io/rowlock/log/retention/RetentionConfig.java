@@ -1,6 +1,6 @@
 package io.rowlock.log.retention;
 
-import io.rowlock.log.PartitionLog;
+import io.rowlock.log.LogCleanup;
 
 /**
  * The retention configs of a topic, with Kafka's semantics.
@@ -20,7 +20,7 @@ public record RetentionConfig(boolean deleteEnabled, long millis, long bytes, lo
     public static final RetentionConfig DEFAULT =
             new RetentionConfig(true, 7L * 24 * 60 * 60 * 1000, UNLIMITED, 60_000);
 
-    /** Deletes nothing by age or size. Only {@link PartitionLog#advanceLogStart} removes records. */
+    /** Deletes nothing by age or size. Only {@link LogCleanup#advanceLogStart} removes records. */
     public static final RetentionConfig KEEP_ALL = new RetentionConfig(false, UNLIMITED, UNLIMITED, 60_000);
 
     public RetentionConfig {

@@ -6,7 +6,7 @@ import java.io.IOException;
  * Decides which of the oldest segments can be deleted, by Kafka's rules: those below the log start offset, over the
  * size limit, or with only expired records.
  *
- * <p>Records at or above the high watermark are always retained. Unlike in Kafka, the active segment is deleted too if
+ * <p>Records at or above the high watermark are always kept. Unlike in Kafka, the active segment is deleted too if
  * it lies entirely below the log start offset.
  */
 public final class RetentionPolicy {

@@ -75,9 +75,9 @@ class DirectoryCheckTest {
             log.write();
             batch.release();
         }
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
         if (clean) {
             log.close(true);
         }

@@ -125,7 +125,7 @@ final class CompactionModel {
         LogView view = log.view();
         long offset = view.logStartOffset();
         while (offset < view.logEndOffset()) {
-            FetchSlice slice = (FetchSlice) log.read(view, offset, Long.MAX_VALUE, 700, true);
+            FetchSlice slice = (FetchSlice) log.reads().read(view, offset, Long.MAX_VALUE, 700, true);
             ByteBuffer bytes = ByteBuffer.allocate(slice.records().sizeInBytes());
             slice.records().readInto(bytes);
             slice.records().release();

@@ -22,11 +22,11 @@ public final class CompactionRun {
     public static CompactionRun begin(
             LogEnvironment environment, PartitionLog log, long cleanedUntil, CompactionConfig config, long mapBytes)
             throws IOException {
-        CompactionInput input = log.captureCompaction(true);
+        CompactionInput input = log.cleanup().captureCompaction(true);
         CleanableRange range = CleanableLog.range(
                 input.view(),
                 cleanedUntil,
-                log.recoveryPoint(),
+                log.durability().recoveryPoint(),
                 environment.clock().wallMillis(),
                 config);
         OffsetMap map =
@@ -53,15 +53,15 @@ public final class CompactionRun {
     }
 
     private void replace(SegmentReplacement replacement) throws IOException {
-        if (!log.beginReplacement(replacement)) {
+        if (!log.cleanup().beginReplacement(replacement)) {
             replacement.discard();
             ended = true;
             return;
         }
         replacement.commit();
-        log.publishReplacement(replacement);
+        log.cleanup().publishReplacement(replacement);
         replacement.finishRenames();
-        log.endReplacement();
+        log.cleanup().endReplacement();
     }
 
     public void runToEnd() throws IOException {

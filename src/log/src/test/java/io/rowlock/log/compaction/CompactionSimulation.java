@@ -188,7 +188,7 @@ final class CompactionSimulation {
         } else if (choice < 91) {
             advanceStart();
         } else if (choice < 95) {
-            SegmentDeletion deletion = log().takeDeletion();
+            SegmentDeletion deletion = log().cleanup().takeDeletion();
             if (deletion != null) {
                 deletion.run();
             }
@@ -245,11 +245,11 @@ final class CompactionSimulation {
     }
 
     private void sync() throws IOException {
-        SyncRequest request = log().captureCheckpoint();
+        SyncRequest request = log().durability().captureCheckpoint();
         if (request != null) {
             request.run();
-            log().completeSync(request, null);
-            durable = log().durableEndOffset();
+            log().durability().completeSync(request, null);
+            durable = log().durability().durableEndOffset();
             if (random.chance(500)) {
                 Objects.requireNonNull(directory)
                         .writeCheckpoints(Map.of(PARTITION, LogDirectory.Checkpoint.of(log(), 0)));
@@ -262,7 +262,7 @@ final class CompactionSimulation {
         if (current == null) {
             long cleaned = Objects.requireNonNull(directory).cleanedUntil(PARTITION);
             CompactionConfig rules = new CompactionConfig(0, 0, Long.MAX_VALUE, DELETE_RETENTION);
-            model.cleaning(log().recoveryPoint(), clock.wallMillis());
+            model.cleaning(log().durability().recoveryPoint(), clock.wallMillis());
             current = CompactionRun.begin(environment, log(), cleaned, rules, mapBytes);
             run = current;
         }
@@ -291,13 +291,13 @@ final class CompactionSimulation {
     /** Checkpoints the new log start offset before the log uses it, as a node does. */
     private void advanceStart() throws IOException {
         long start = log().view().logStartOffset();
-        long end = log().durableEndOffset();
+        long end = log().durability().durableEndOffset();
         if (end > start) {
             long next = start + random.nextInt((int) (end - start) / 4 + 1);
             Objects.requireNonNull(directory)
                     .raiseLogStarts(List.of(new LogStartUpdate(PARTITION, next, log().truncationCount())));
             durableStart = next;
-            log().advanceLogStart(next);
+            log().cleanup().advanceLogStart(next);
         }
     }
 
@@ -329,7 +329,7 @@ final class CompactionSimulation {
         Written newest = held.values().stream()
                 .max(Comparator.comparingLong(Written::timestamp))
                 .orElse(null);
-        TimestampOffset latest = log().maxTimestampOffset(log().view(), Long.MAX_VALUE);
+        TimestampOffset latest = log().reads().maxTimestampOffset(log().view(), Long.MAX_VALUE);
         assertThat(latest == null ? null : latest.timestamp()).isEqualTo(newest == null ? null : newest.timestamp());
         long wanted = clock.wallMillis() - random.nextInt(3000);
         Long first = held.entrySet().stream()
@@ -337,7 +337,7 @@ final class CompactionSimulation {
                 .map(Map.Entry::getKey)
                 .findFirst()
                 .orElse(null);
-        TimestampOffset found = log().offsetForTimestamp(log().view(), wanted, Long.MAX_VALUE);
+        TimestampOffset found = log().reads().offsetForTimestamp(log().view(), wanted, Long.MAX_VALUE);
         assertThat(found == null ? null : found.offset()).isEqualTo(first);
     }
 }

@@ -114,14 +114,14 @@ class FollowerOfCompactedLeaderTest {
             log.roll();
             log.appendAsFollower(at(50));
             sync(log);
-            assertThat(log.recoveryPoint()).isEqualTo(51);
+            assertThat(log.durability().recoveryPoint()).isEqualTo(51);
             disk.losePower();
             PartitionLog again = open(0);
             assertThat(again.view().logEndOffset()).isEqualTo(51);
             again.truncateTo(cut);
             sync(again);
             disk.losePower();
-            PartitionLog last = open(again.recoveryPoint());
+            PartitionLog last = open(again.durability().recoveryPoint());
             assertThat(last.view().logEndOffset()).isEqualTo(again.view().logEndOffset());
             last.truncateFullyAndStartAt(0);
             last.close(true);
@@ -160,7 +160,9 @@ class FollowerOfCompactedLeaderTest {
         log.close(true);
         PartitionLog again = open(DIRECTORY, new LogOpenContext(true, 47, 0, (point, logStart) -> {}));
         assertThat(again.scannedBytes()).isLessThanOrEqualTo(2 * BATCH);
-        assertThat(again.isFullySynced()).as("nothing was made anew").isTrue();
+        assertThat(again.durability().isFullySynced())
+                .as("nothing was made anew")
+                .isTrue();
         assertThat(again.view().epochOf(37)).isEqualTo(1);
     }
 
@@ -212,9 +214,9 @@ class FollowerOfCompactedLeaderTest {
     }
 
     private static void sync(PartitionLog log) throws IOException {
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
     }
 
     private static long firstOffset(PartitionLog log, long offset) throws IOException {
@@ -222,7 +224,7 @@ class FollowerOfCompactedLeaderTest {
     }
 
     private static byte[] read(PartitionLog log, long offset, int maxBytes) throws IOException {
-        FetchSlice slice = (FetchSlice) log.read(log.view(), offset, Long.MAX_VALUE, maxBytes, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(log.view(), offset, Long.MAX_VALUE, maxBytes, true);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         slice.records().transferTo(0, Channels.newChannel(out));
         slice.records().release();

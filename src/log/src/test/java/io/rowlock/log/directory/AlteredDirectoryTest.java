@@ -100,7 +100,7 @@ class AlteredDirectoryTest {
         remove(".log");
         LogDirectory directory = start();
         assertThat(directory.missingLogs()).containsExactly(MISSING);
-        assertThat(open(directory).producerCount()).isZero();
+        assertThat(open(directory).producers().producerCount()).isZero();
         assertThat(open(start()).view().logEndOffset()).isZero();
     }
 
@@ -211,7 +211,7 @@ class AlteredDirectoryTest {
             PartitionLog log = open(directory);
             assertThat(log.view().logStartOffset()).isZero();
             assertThat(log.view().logEndOffset()).isEqualTo(30);
-            assertThat(log.producerCount()).isOne();
+            assertThat(log.producers().producerCount()).isOne();
             assertThat(directory.partitions()).isEqualTo(Map.of(PARTITION, TOPIC));
         }
     }

@@ -254,9 +254,9 @@ class LogDirectoryTest {
         PartitionLog log = open(directory);
         log.stage(Batches.plain(30, 1), 1, AppendOrigin.CLIENT);
         log.write();
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
         Checkpoint late = Checkpoint.of(log, 30);
         assertThat(late.recoveryPoint()).isEqualTo(30);
         log.close(false);
@@ -277,13 +277,13 @@ class LogDirectoryTest {
         log.stage(Batches.plain(1, 1), 1, AppendOrigin.CLIENT);
         log.write();
         log.roll();
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
         disk.setCapacity(disk.usedBytes());
         directory.raiseLogStarts(List.of(new LogStartUpdate(PARTITION, 1, log.truncationCount())));
-        log.deleteSegmentsBefore(1);
-        assertThat(Objects.requireNonNull(log.takeDeletion()).run()).isTrue();
+        log.cleanup().deleteSegmentsBefore(1);
+        assertThat(Objects.requireNonNull(log.cleanup().takeDeletion()).run()).isTrue();
         disk.losePower();
         assertThat(open(LogDirectory.open(environment, ROOT)).view().logStartOffset())
                 .isEqualTo(1);

@@ -131,7 +131,7 @@ class RemovedRecordsTest {
                 disk.killProcess();
                 open();
             } else {
-                Objects.requireNonNull(log.takeDeletion()).run();
+                Objects.requireNonNull(log.cleanup().takeDeletion()).run();
             }
 
             losePower();
@@ -266,14 +266,14 @@ class RemovedRecordsTest {
     }
 
     private void checkpoint() throws IOException {
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
         directory.writeCheckpoints(Map.of(PARTITION, Checkpoint.of(log, 0)));
     }
 
     private void deleteBefore(long offset) throws IOException {
         directory.raiseLogStarts(List.of(new LogStartUpdate(PARTITION, offset, log.truncationCount())));
-        log.advanceLogStart(offset);
+        log.cleanup().advanceLogStart(offset);
     }
 }

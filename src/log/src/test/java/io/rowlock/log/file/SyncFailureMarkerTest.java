@@ -82,7 +82,7 @@ class SyncFailureMarkerTest {
             append(log, SYNCED);
             checkpoint(log);
             append(log, WRITTEN - SYNCED);
-            SyncRequest request = Objects.requireNonNull(log.captureSync());
+            SyncRequest request = Objects.requireNonNull(log.durability().captureSync());
             disk.setFaults(faults);
             assertThatThrownBy(request::run).isInstanceOf(IOException.class);
             disk.setFaults(DiskFaults.NONE);
@@ -99,9 +99,9 @@ class SyncFailureMarkerTest {
         }
 
         void checkpoint(PartitionLog log) throws IOException {
-            SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+            SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
             request.run();
-            log.completeSync(request, null);
+            log.durability().completeSync(request, null);
             directory.writeCheckpoints(Map.of(PARTITION, LogDirectory.Checkpoint.of(log, 0)));
         }
     }
@@ -170,7 +170,7 @@ class SyncFailureMarkerTest {
         machine.directory.addUnsyncedTopics(UnsyncedTopics.ALL);
         PartitionLog log = machine.open();
         append(log, SYNCED);
-        Objects.requireNonNull(log.captureSync()).run();
+        Objects.requireNonNull(log.durability().captureSync()).run();
         machine.restartMachine();
         machine.directory.markLossReported();
         long written = machine.disk.lastModifiedMillis(LogFiles.log(DIRECTORY, 0));

@@ -103,7 +103,7 @@ final class JournalSimulation {
         if (choice < 200) {
             node().journal.commit();
             for (Replica replica : replicas) {
-                change(replica, PartitionLog::confirmJournaled);
+                change(replica, log -> log.durability().confirmJournaled());
             }
         } else if (choice < 400) {
             if (!upkeep.isEmpty()) {
@@ -158,12 +158,12 @@ final class JournalSimulation {
         }
         try {
             change.apply(log);
-            replica.confirmed = Math.max(replica.confirmed, log.durableEndOffset());
+            replica.confirmed = Math.max(replica.confirmed, log.durability().durableEndOffset());
         } catch (IOException e) {
             requireExplained(e);
             count("replicas offline", 1);
             if (replica.sync != null) {
-                log.completeSync(replica.sync, e);
+                log.durability().completeSync(replica.sync, e);
             }
             closeUncleanly(replica);
         }
@@ -193,7 +193,7 @@ final class JournalSimulation {
             replica.batches.add(node().stage(log, bytes, replica.epoch));
         }
         log.write();
-        if (replica.sync != null && log.awaitsJournal()) {
+        if (replica.sync != null && log.durability().awaitsJournal()) {
             count("journaled appends during a file sync", 1);
         }
     }
@@ -201,12 +201,14 @@ final class JournalSimulation {
     private void advanceSync(Replica replica, PartitionLog log, boolean withIndexes) throws IOException {
         SyncRequest request = replica.sync;
         if (request == null) {
-            replica.sync = withIndexes ? log.captureCheckpoint() : log.captureSync();
+            replica.sync = withIndexes
+                    ? log.durability().captureCheckpoint()
+                    : log.durability().captureSync();
             return;
         }
         request.run();
         replica.sync = null;
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
         if (random.chance(200)) {
             node().directory.writeCheckpoints(Map.of(JournaledNode.partition(replica.index), Checkpoint.of(log, 0)));
         }
@@ -222,12 +224,12 @@ final class JournalSimulation {
     }
 
     private void deleteOldSegments(Replica replica, PartitionLog log) throws IOException {
-        long offset = log.durableEndOffset();
+        long offset = log.durability().durableEndOffset();
         node().directory
                 .raiseLogStarts(List.of(
                         new LogStartUpdate(JournaledNode.partition(replica.index), offset, log.truncationCount())));
-        log.deleteSegmentsBefore(offset);
-        SegmentDeletion deletion = log.takeDeletion();
+        log.cleanup().deleteSegmentsBefore(offset);
+        SegmentDeletion deletion = log.cleanup().takeDeletion();
         if (deletion != null) {
             deletion.rename();
             count("segment deletions", 1);

@@ -53,8 +53,8 @@ class JournalTest {
         for (int i = 0; i < 2; i++) {
             node.append(log, 100);
             node.journal.commit();
-            log.confirmJournaled();
-            if (log.durableEndOffset() == i) {
+            log.durability().confirmJournaled();
+            if (log.durability().durableEndOffset() == i) {
                 syncFiles(log);
             }
         }
@@ -64,9 +64,9 @@ class JournalTest {
 
     private void appendAndCommit(PartitionLog log) throws IOException {
         node.append(log, 100);
-        assertThat(log.awaitsJournal()).isTrue();
+        assertThat(log.durability().awaitsJournal()).isTrue();
         node.journal.commit();
-        log.confirmJournaled();
+        log.durability().confirmJournaled();
     }
 
     private long pendingBytes() throws IOException {
@@ -84,9 +84,9 @@ class JournalTest {
         List<PartitionLog> logs = List.of(warmLog(0), warmLog(1), warmLog(2));
         for (PartitionLog log : logs) {
             node.append(log, 100);
-            assertThat(log.captureSync()).isNull();
-            log.confirmJournaled();
-            assertThat(log.durableEndOffset()).isEqualTo(2);
+            assertThat(log.durability().captureSync()).isNull();
+            log.durability().confirmJournaled();
+            assertThat(log.durability().durableEndOffset()).isEqualTo(2);
         }
         long before = disk.operations();
 
@@ -94,9 +94,9 @@ class JournalTest {
 
         assertThat(disk.operations() - before).isEqualTo(2);
         for (PartitionLog log : logs) {
-            log.confirmJournaled();
-            assertThat(log.durableEndOffset()).isEqualTo(3);
-            assertThat(log.recoveryPoint()).isZero();
+            log.durability().confirmJournaled();
+            assertThat(log.durability().durableEndOffset()).isEqualTo(3);
+            assertThat(log.durability().recoveryPoint()).isZero();
         }
     }
 
@@ -108,7 +108,7 @@ class JournalTest {
 
         assertThat(node.journal.commit()).isZero();
         syncFiles(log);
-        assertThat(log.durableEndOffset()).isEqualTo(4);
+        assertThat(log.durability().durableEndOffset()).isEqualTo(4);
     }
 
     @Test
@@ -117,7 +117,7 @@ class JournalTest {
         PartitionLog log = warmLog(0);
         node.append(log, 100);
 
-        assertThat(log.awaitsJournal()).isFalse();
+        assertThat(log.durability().awaitsJournal()).isFalse();
         assertThat(node.upkeep).isEmpty();
         assertThat(disk.exists(FIRST_FILE)).isFalse();
         assertThat(node.journal.stats().overflowBytes()).isPositive();
@@ -155,7 +155,7 @@ class JournalTest {
 
         syncFiles(log);
 
-        assertThat(log.recoveryPoint()).isEqualTo(3);
+        assertThat(log.durability().recoveryPoint()).isEqualTo(3);
         assertThat(pendingBytes()).isZero();
     }
 
@@ -211,14 +211,14 @@ class JournalTest {
         disk.setFaults(DiskFaults.NONE);
         node.runUpkeep();
 
-        assertThatThrownBy(waiting::confirmJournaled).hasMessageContaining("cannot sync the journal file");
+        assertThatThrownBy(waiting.durability()::confirmJournaled).hasMessageContaining("cannot sync the journal file");
         assertThat(waiting.isFailed()).isTrue();
         other.truncateTo(2);
         for (int i = 0; i < 2; i++) {
             node.append(other, 100);
             syncFiles(other);
         }
-        assertThat(other.durableEndOffset()).isEqualTo(4);
+        assertThat(other.durability().durableEndOffset()).isEqualTo(4);
     }
 
     @Test
@@ -230,7 +230,7 @@ class JournalTest {
 
         node.append(second, 100);
 
-        assertThat(second.awaitsJournal()).isFalse();
+        assertThat(second.durability().awaitsJournal()).isFalse();
     }
 
     @Test

@@ -59,7 +59,7 @@ class JournalThreadsTest {
                     .<Callable<PartitionLog>>map(owner -> () -> owner.verifyAndAppend(node))
                     .toList();
             for (Future<PartitionLog> log : threads.invokeAll(work)) {
-                assertThat(log.get().awaitsJournal()).isFalse();
+                assertThat(log.get().durability().awaitsJournal()).isFalse();
             }
             checkpoints += journal.stats().checkpoints();
             journal.close();
@@ -112,13 +112,13 @@ class JournalThreadsTest {
             log.write();
             confirmed.add(ByteBufUtil.getBytes(batch));
             batch.release();
-            if (log.awaitsJournal()) {
+            if (log.durability().awaitsJournal()) {
                 journal.commit();
-                log.confirmJournaled();
+                log.durability().confirmJournaled();
             } else {
                 JournaledNode.syncFiles(log);
             }
-            assertThat(log.durableEndOffset()).isEqualTo(confirmed.size());
+            assertThat(log.durability().durableEndOffset()).isEqualTo(confirmed.size());
         }
 
         private void verify(PartitionLog log) throws IOException {

@@ -55,7 +55,7 @@ final class JournaledNode {
                 new UUID(7, 8),
                 new LogConfig(SEGMENT_BYTES, Long.MAX_VALUE, 0, 4096, 1 << 20, TimestampType.CREATE_TIME),
                 ProducerStateConfig.DEFAULT);
-        log.useJournal(true);
+        log.durability().useJournal(true);
         return log;
     }
 
@@ -81,17 +81,17 @@ final class JournaledNode {
     }
 
     static void syncFiles(PartitionLog log) throws IOException {
-        run(log, Objects.requireNonNull(log.captureSync()));
+        run(log, Objects.requireNonNull(log.durability().captureSync()));
     }
 
     /** Advances the recovery point to the log end. */
     static void checkpoint(PartitionLog log) throws IOException {
-        run(log, Objects.requireNonNull(log.captureCheckpoint()));
+        run(log, Objects.requireNonNull(log.durability().captureCheckpoint()));
     }
 
     private static void run(PartitionLog log, SyncRequest request) throws IOException {
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
     }
 
     void runUpkeep() {

@@ -124,7 +124,7 @@ class LogRecoveryTest {
         assertThat(disk.readAll(LogFiles.timeIndex(DIRECTORY, 0))).isEqualTo(times);
         assertThat(log.view().epochEndOffset(1)).isEqualTo(new EpochEnd(1, 12));
         assertThat(log.view().epochOf(0)).isEqualTo(1);
-        assertThat(log.producerCount()).isEqualTo(1);
+        assertThat(log.producers().producerCount()).isEqualTo(1);
     }
 
     @Test
@@ -165,8 +165,8 @@ class LogRecoveryTest {
         SimDisk disk = withBatches(12);
         PartitionLog log = open(disk, 0);
         sync(log);
-        log.deleteSegmentsBefore(12);
-        Objects.requireNonNull(log.takeDeletion()).run();
+        log.cleanup().deleteSegmentsBefore(12);
+        Objects.requireNonNull(log.cleanup().takeDeletion()).run();
         for (int restart = 0; restart < 3; restart++) {
             disk.killProcess();
             log = open(disk, new LogOpenContext(false, 12, 12, (recoveryPoint, logStart) -> {}));
@@ -181,7 +181,7 @@ class LogRecoveryTest {
         for (int how = 0; how < 2; how++) {
             SimDisk disk = withBatches(12);
             PartitionLog log = open(disk, 0);
-            log.advanceLogStart(5);
+            log.cleanup().advanceLogStart(5);
             sync(log);
             if (how == 0) {
                 log.truncateTo(5);
@@ -196,9 +196,9 @@ class LogRecoveryTest {
     }
 
     private static void sync(PartitionLog log) throws IOException {
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
     }
 
     /** A log that a process left behind when it was killed. */

@@ -87,11 +87,11 @@ class RecoveryDamageTest {
         PartitionLog log = open(disk, new LogOpenContext(false, 0, 0, (point, start) -> {}));
         assertSound(log);
         if (!file.toString().endsWith(LogFiles.SNAPSHOT)) {
-            SyncRequest sync = log.captureCheckpoint();
+            SyncRequest sync = log.durability().captureCheckpoint();
             assertThat(sync).isNotNull();
             if (sync != null) {
                 sync.run();
-                log.completeSync(sync, null);
+                log.durability().completeSync(sync, null);
             }
             assertThat(disk.readAll(file)).isEqualTo(before);
         }
@@ -114,7 +114,7 @@ class RecoveryDamageTest {
         PartitionLog log = open(disk, new LogOpenContext(false, 0, 0, (point, start) -> {}));
         log.close(true);
         long[] before = bytesRead(disk);
-        assertThat(open(disk, new LogOpenContext(true, log.recoveryPoint(), 0, (point, start) -> {}))
+        assertThat(open(disk, new LogOpenContext(true, log.durability().recoveryPoint(), 0, (point, start) -> {}))
                         .view()
                         .logEndOffset())
                 .isEqualTo(BATCHES);
@@ -175,7 +175,7 @@ class RecoveryDamageTest {
         for (int offset = 0; offset < BATCHES; offset++) {
             int from = offset;
             assertThatThrownBy(() -> bytes(log, from, 1)).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> log.offsetForTimestamp(log.view(), 100 + from, BATCHES))
+            assertThatThrownBy(() -> log.reads().offsetForTimestamp(log.view(), 100 + from, BATCHES))
                     .isInstanceOf(IOException.class);
         }
         disk.setFaults(DiskFaults.NONE);
@@ -226,7 +226,7 @@ class RecoveryDamageTest {
         assertReads(log);
         LogView view = log.view();
         for (int offset = 0; offset < BATCHES; offset++) {
-            TimestampOffset found = log.offsetForTimestamp(view, 100 + offset, BATCHES);
+            TimestampOffset found = log.reads().offsetForTimestamp(view, 100 + offset, BATCHES);
             assertThat(found).isEqualTo(new TimestampOffset(100 + offset, offset, epochOf(offset)));
             assertThat(view.epochOf(offset)).isEqualTo(epochOf(offset));
         }
@@ -245,7 +245,7 @@ class RecoveryDamageTest {
     }
 
     private static byte[] bytes(PartitionLog log, long offset, int maxBytes) throws IOException {
-        FetchSlice slice = (FetchSlice) log.read(log.view(), offset, BATCHES, maxBytes, true);
+        FetchSlice slice = (FetchSlice) log.reads().read(log.view(), offset, BATCHES, maxBytes, true);
         ByteBuffer bytes = ByteBuffer.allocate(slice.records().sizeInBytes());
         try {
             slice.records().readInto(bytes);
@@ -279,10 +279,10 @@ class RecoveryDamageTest {
             log.stage(batch(i), epochOf(i), AppendOrigin.CLIENT);
         }
         log.write();
-        SyncRequest sync = log.captureCheckpoint();
+        SyncRequest sync = log.durability().captureCheckpoint();
         if (sync != null) {
             sync.run();
-            log.completeSync(sync, null);
+            log.durability().completeSync(sync, null);
         }
         disk.killProcess();
         return disk;

@@ -112,14 +112,14 @@ class SegmentFileSetTest {
         LogView old = log.view();
         assertThat(old.hasIndexesInMemory()).isFalse();
         List<byte[]> before = fromEachOffset(log, old);
-        TimestampOffset found = log.offsetForTimestamp(old, 8, 20);
+        TimestampOffset found = log.reads().offsetForTimestamp(old, 8, 20);
         log.roll();
         compact(log);
         List<byte[]> after = fromEachOffset(log, old);
         for (int offset = 0; offset < 20; offset++) {
             assertThat(after.get(offset)).as("from offset %d", offset).isEqualTo(before.get(offset));
         }
-        assertThat(log.offsetForTimestamp(old, 8, 20)).isEqualTo(found);
+        assertThat(log.reads().offsetForTimestamp(old, 8, 20)).isEqualTo(found);
     }
 
     private static List<byte[]> fromEachOffset(PartitionLog log, LogView view) throws IOException {
@@ -136,13 +136,13 @@ class SegmentFileSetTest {
     void aCheckpointFindsTheIndexesOfASegmentDeletedMeanwhile() throws IOException {
         PartitionLog log = open();
         append(log, "one", 10);
-        SyncRequest beside = Objects.requireNonNull(log.captureCheckpoint());
-        log.deleteSegmentsBefore(10);
-        SegmentDeletion deletion = Objects.requireNonNull(log.takeDeletion());
+        SyncRequest beside = Objects.requireNonNull(log.durability().captureCheckpoint());
+        log.cleanup().deleteSegmentsBefore(10);
+        SegmentDeletion deletion = Objects.requireNonNull(log.cleanup().takeDeletion());
         deletion.rename();
         assertThat(deletion.run()).as("the checkpoint uses it").isFalse();
         beside.run();
-        log.completeSync(beside, null);
+        log.durability().completeSync(beside, null);
         assertThat(deletion.run()).isTrue();
         append(log, "two", 1);
         assertThat(log.view().logEndOffset()).isEqualTo(11);
@@ -170,9 +170,9 @@ class SegmentFileSetTest {
     }
 
     private static void sync(PartitionLog log) throws IOException {
-        SyncRequest request = Objects.requireNonNull(log.captureCheckpoint());
+        SyncRequest request = Objects.requireNonNull(log.durability().captureCheckpoint());
         request.run();
-        log.completeSync(request, null);
+        log.durability().completeSync(request, null);
     }
 
     private SegmentDeletion compact(PartitionLog log) throws IOException {
@@ -180,11 +180,11 @@ class SegmentFileSetTest {
         CompactionRun run = CompactionRun.begin(environment, log, 0, CompactionConfig.DEFAULT, 1 << 20);
         run.runToEnd();
         assertThat(run.stats().recordsRemoved()).isPositive();
-        return Objects.requireNonNull(log.takeDeletion());
+        return Objects.requireNonNull(log.cleanup().takeDeletion());
     }
 
     private static FetchSlice slice(PartitionLog log, LogView view, long offset) throws IOException {
-        return (FetchSlice) log.read(view, offset, view.logEndOffset(), 300, true);
+        return (FetchSlice) log.reads().read(view, offset, view.logEndOffset(), 300, true);
     }
 
     private static byte[] bytes(FetchSlice slice) throws IOException {

@@ -48,7 +48,7 @@ public final class ServerConnection extends ChannelInboundHandlerAdapter {
     private final Scheduler scheduler;
     private final RequestHandler handler;
     private final ResponseQueue inFlight;
-    /** Cancelled at the disconnect, because a timer would retain the connection until it fires. */
+    /** Cancelled at the disconnect, because a timer would keep the connection until it fires. */
     private final List<Scheduler.Timer> muteTimers = new ArrayList<>();
 
     private @Nullable ChannelHandlerContext context;

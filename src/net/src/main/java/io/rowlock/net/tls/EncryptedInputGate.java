@@ -29,7 +29,7 @@ final class EncryptedInputGate extends ChannelDuplexHandler {
     /** Adds this gate and {@code handler} to the channel. */
     void install(Channel channel, SslHandler handler) {
         handler.setCloseNotifyFlushTimeoutMillis(CLOSE_NOTIFY_TIMEOUT_MS);
-        // The pipeline retains the estimator that its first handler finds.
+        // The pipeline keeps the estimator that its first handler finds.
         channel.config()
                 .setMessageSizeEstimator(PendingBytesEstimator.INSTANCE)
                 .setRecvByteBufAllocator(

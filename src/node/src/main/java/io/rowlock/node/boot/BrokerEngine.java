@@ -2,10 +2,12 @@ package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
-import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerHealth;
 import io.rowlock.broker.RunningBroker;
-import io.rowlock.broker.RunningBroker.Address;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
@@ -40,7 +42,7 @@ public class BrokerEngine implements Engine {
     public void start(Context context) throws Exception {
         NodeSettings settings = context.settings();
         RunningBroker started = RunningBroker.start(
-                new Broker.Config(
+                new BrokerConfig(
                         settings.nodeId(),
                         settings.durability(),
                         settings.diskReserveBytes(),
@@ -48,7 +50,7 @@ public class BrokerEngine implements Engine {
                         Runtime.getRuntime().availableProcessors(),
                         Stream.ofNullable(settings.administrator()).toList(),
                         settings.journal()),
-                new Broker.Ports(
+                new BrokerPorts(
                         context.environment().clock(),
                         context.scheduler(),
                         context.environment().random(),
@@ -56,7 +58,7 @@ public class BrokerEngine implements Engine {
                 new RunningBroker.Dependencies(
                         context.vertx(),
                         context.directory(),
-                        new Broker.Stores(context.store(), context.groupStore(), context.leadershipStore()),
+                        new BrokerStores(context.store(), context.groupStore(), context.leadershipStore()),
                         context.membership(),
                         context.metadata()),
                 addresses(settings, true),
@@ -83,7 +85,7 @@ public class BrokerEngine implements Engine {
         return running == null ? null : running.stats();
     }
 
-    private List<Address> addresses(NodeSettings settings, boolean forPeers) {
+    private List<ListenerAddress> addresses(NodeSettings settings, boolean forPeers) {
         PrincipalMappingRules rules =
                 PrincipalMappingRules.parse(settings.broker().sslPrincipalMappingRules());
         return settings.listeners(forPeers).stream()

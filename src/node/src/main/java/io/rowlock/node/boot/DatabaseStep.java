@@ -1,14 +1,15 @@
 package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
-import io.rowlock.node.config.DatabaseUrl;
 import io.rowlock.node.config.NodeSettings;
-import io.rowlock.node.database.DatabaseCheck;
-import io.rowlock.node.database.DatabaseProblem;
-import io.rowlock.node.database.Pools;
-import io.rowlock.node.database.RecordingSocketFactory;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.store.database.DatabaseCheck;
+import io.rowlock.store.database.DatabaseProblem;
+import io.rowlock.store.database.DatabaseUrl;
+import io.rowlock.store.database.Pools;
+import io.rowlock.store.database.RecordingSocketFactory;
+import io.rowlock.store.schema.SchemaMigration;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.node.postgres.EmbeddedPostgres;
-import io.rowlock.node.postgres.EmbeddedPostgresException;
+import io.rowlock.postgres.EmbeddedPostgres;
+import io.rowlock.postgres.EmbeddedPostgresException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

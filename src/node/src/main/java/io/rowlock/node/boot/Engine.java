@@ -5,8 +5,8 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.gateway.BrokerGateway;
-import io.rowlock.broker.group.store.GroupStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
@@ -34,7 +34,7 @@ public interface Engine {
             Membership membership,
             MetadataStore store,
             LeadershipStore leadershipStore,
-            GroupStore groupStore,
+            CoordinatorStore groupStore,
             MetadataCache metadata) {}
 
     /**

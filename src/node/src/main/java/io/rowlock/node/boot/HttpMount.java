@@ -2,9 +2,9 @@ package io.rowlock.node.boot;
 
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.vertx.http.runtime.RouteConstants;
+import io.rowlock.http.HttpFeature;
+import io.rowlock.http.HttpRoutes;
 import io.rowlock.node.config.NodeSettings;
-import io.rowlock.node.http.HttpFeature;
-import io.rowlock.node.http.HttpRoutes;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import jakarta.annotation.Priority;

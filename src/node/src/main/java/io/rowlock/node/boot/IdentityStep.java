@@ -1,8 +1,8 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.node.metadata.RegisteredNode;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.store.metadata.RegisteredNode;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.rowlock.node.boot;
 
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.file.FileHandleCache;
-import io.rowlock.node.config.NodeConfigReader;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.ports.PermissionRepairingDisk;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;

@@ -1,7 +1,7 @@
 package io.rowlock.node.boot;
 
 import io.quarkus.runtime.StartupEvent;
-import io.rowlock.node.cli.terminal.Escapes;
+import io.rowlock.cli.terminal.Escapes;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;

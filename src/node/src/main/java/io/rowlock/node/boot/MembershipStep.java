@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.partition.storage.MissingReplicas;
 import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.directory.UnsyncedTopics;
@@ -132,7 +133,7 @@ final class MembershipStep implements Step {
                 endpoints,
                 settings.leaseTtl(),
                 new NodeFeatures(FeatureLevels.SUPPORTED, settings.featureUpgrade()),
-                DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(directory.missingLogs()),
+                DirectoryState.mayLack(lacking.all(), lacking.topics()).withMissingLogs(MissingReplicas.of(directory)),
                 new NodeSecurity(
                                 settings.listeners(false).stream().anyMatch(ListenerSettings::authenticates),
                                 ClusterSecret.generate())

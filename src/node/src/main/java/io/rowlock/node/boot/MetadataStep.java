@@ -2,7 +2,7 @@ package io.rowlock.node.boot;
 
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
-import io.rowlock.node.metadata.ChangeNotifications;
+import io.rowlock.store.metadata.ChangeNotifications;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.function.LongSupplier;

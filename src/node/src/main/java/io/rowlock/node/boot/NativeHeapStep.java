@@ -9,7 +9,7 @@ import javax.management.ObjectName;
 
 /**
  * Periodically returns freed native memory to the operating system. The JIT compilers briefly use tens of megabytes,
- * which the C library would otherwise retain. Equivalent to {@code -XX:TrimNativeHeapInterval}, which a jar cannot set.
+ * which the C library would otherwise keep. Equivalent to {@code -XX:TrimNativeHeapInterval}, which a jar cannot set.
  */
 final class NativeHeapStep implements Step {
 

@@ -1,11 +1,9 @@
 package io.rowlock.node.boot;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import io.rowlock.node.cli.SettingArguments;
-import io.rowlock.node.config.DatabaseUrl;
-import io.rowlock.node.config.NodeConfigReader;
+import io.rowlock.node.command.SettingArguments;
 import io.rowlock.node.config.NodeSettings;
-import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.node.rebuild.Inventory;
 import io.rowlock.node.rebuild.InventoryReader;
 import io.rowlock.node.rebuild.Rebuild;
@@ -13,6 +11,8 @@ import io.rowlock.node.rebuild.RebuildException;
 import io.rowlock.node.rebuild.RebuildOptions;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.RealDisk;
+import io.rowlock.postgres.EmbeddedPostgres;
+import io.rowlock.store.database.DatabaseUrl;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

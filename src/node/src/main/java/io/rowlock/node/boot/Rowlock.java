@@ -3,13 +3,14 @@ package io.rowlock.node.boot;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
-import io.rowlock.node.cli.ClientCommands;
-import io.rowlock.node.cli.RowlockCommand;
-import io.rowlock.node.cli.SettingArguments;
-import io.rowlock.node.cli.terminal.Terminal;
-import io.rowlock.node.config.InvalidConfigException;
+import io.rowlock.cli.ClientCommands;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.node.command.RowlockCommand;
+import io.rowlock.node.command.SettingArguments;
+import io.rowlock.node.command.sql.SqlCommand;
 import io.rowlock.node.config.NodeSettings;
-import io.rowlock.node.config.ProcessText;
+import io.rowlock.ports.settings.InvalidConfigException;
+import io.rowlock.ports.settings.ProcessText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -44,7 +45,9 @@ public final class Rowlock {
         if (!SettingArguments.areSettings(List.of(args))) {
             PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
             PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
-            List<Object> commands = new ArrayList<>(ClientCommands.all(Terminal.ofProcess(err)));
+            Terminal terminal = Terminal.ofProcess(err);
+            List<Object> commands = new ArrayList<>(ClientCommands.all(terminal));
+            commands.add(new SqlCommand(terminal));
             commands.add(new RebuildCommand());
             System.exit(RowlockCommand.execute(out, err, Rowlock::report, commands, args));
         }

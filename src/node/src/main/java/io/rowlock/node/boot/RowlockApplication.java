@@ -11,20 +11,21 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.log.directory.LogDirectory;
-import io.rowlock.node.cli.Version;
+import io.rowlock.node.command.Version;
 import io.rowlock.node.config.NodeSettings;
-import io.rowlock.node.database.Failover;
-import io.rowlock.node.database.Pools;
-import io.rowlock.node.database.ShutdownProbe;
-import io.rowlock.node.group.PostgresGroupStore;
-import io.rowlock.node.metadata.ChangeNotifications;
-import io.rowlock.node.metadata.PostgresMetadataStore;
-import io.rowlock.node.metadata.RegisteredNode;
 import io.rowlock.node.rebuild.SnapshotReader;
 import io.rowlock.node.registry.NodeRegistry;
 import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.store.coordinator.PostgresCoordinatorStore;
+import io.rowlock.store.database.Failover;
+import io.rowlock.store.database.Pools;
+import io.rowlock.store.database.ShutdownProbe;
+import io.rowlock.store.metadata.ChangeNotifications;
+import io.rowlock.store.metadata.PostgresMetadataStore;
+import io.rowlock.store.metadata.RegisteredNode;
+import io.rowlock.store.schema.SchemaMigration;
 import io.vertx.core.Vertx;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -50,7 +51,7 @@ public class RowlockApplication implements QuarkusApplication {
     private final AgroalDataSource announcementSource;
     private final Flyway flyway;
     private final PostgresMetadataStore store;
-    private final PostgresGroupStore groupStore;
+    private final PostgresCoordinatorStore groupStore;
     private final NodeRegistry registry;
     private final Vertx vertx;
     private final HttpServer http;
@@ -65,7 +66,7 @@ public class RowlockApplication implements QuarkusApplication {
             @DataSource("announcements") AgroalDataSource announcementSource,
             Flyway flyway,
             PostgresMetadataStore store,
-            PostgresGroupStore groupStore,
+            PostgresCoordinatorStore groupStore,
             NodeRegistry registry,
             Vertx vertx,
             HttpServer http,
@@ -193,13 +194,22 @@ public class RowlockApplication implements QuarkusApplication {
                             + " (version " + Version.number()
                             + ", data directory "
                             + launch.directory().directory().root()
-                            + ", health and metrics on " + httpAddress()
+                            + (launch.settings().http().enabled() ? ", console on " + consoleAddress() : "")
+                            + ", health and metrics on " + httpAddress(httpHost())
                             + ", cluster " + membership.registered().clusterId()
                             + ", ready after " + (clock.wallMillis() - launch.begunAtMillis()) + " ms)");
         }
 
-        private String httpAddress() {
-            String host = ConfigProvider.getConfig().getValue("quarkus.http.host", String.class);
+        /** A browser cannot open the address that stands for all addresses. */
+        private String consoleAddress() {
+            return httpAddress(httpHost().matches("0\\.0\\.0\\.0|\\[?::]?") ? "localhost" : httpHost()) + "/";
+        }
+
+        private String httpHost() {
+            return ConfigProvider.getConfig().getValue("quarkus.http.host", String.class);
+        }
+
+        private String httpAddress(String host) {
             String authority = host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;
             return http.getPort() > 0
                     ? "http://" + authority + ":" + http.getPort()

@@ -1,9 +1,9 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.node.database.Failover;
-import io.rowlock.node.database.ShutdownProbe;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.WorkerPool;
+import io.rowlock.store.database.Failover;
+import io.rowlock.store.database.ShutdownProbe;
 import java.time.Duration;
 
 /** Periodically checks whether PostgreSQL is shutting down, and then closes the node's connections. */

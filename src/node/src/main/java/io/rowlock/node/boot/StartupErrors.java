@@ -2,7 +2,7 @@ package io.rowlock.node.boot;
 
 import io.quarkus.runtime.QuarkusBindException;
 import io.rowlock.node.config.ConfigFailures;
-import io.rowlock.node.config.InvalidConfigException;
+import io.rowlock.ports.settings.InvalidConfigException;
 import java.io.FileNotFoundException;
 import java.net.SocketException;
 import java.net.UnknownHostException;

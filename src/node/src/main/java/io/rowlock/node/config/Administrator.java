@@ -2,21 +2,22 @@ package io.rowlock.node.config;
 
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.InitialUser;
-import io.smallrye.config.SmallRyeConfig;
+import io.rowlock.ports.settings.InvalidConfigException;
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings of the first administrator. */
 final class Administrator {
 
-    static final String USERNAME = "rowlock.security.admin.username";
-    static final String PASSWORD = "rowlock.security.admin.password";
+    private static final String USERNAME = NodeKeys.ADMIN_USERNAME.name();
+    private static final String PASSWORD = NodeKeys.ADMIN_PASSWORD.name();
 
     private Administrator() {}
 
     /** Returns null if neither setting has a value. */
-    static @Nullable InitialUser read(SmallRyeConfig config) {
-        String name = config.getOptionalValue(USERNAME, String.class).orElse("");
-        String password = config.getOptionalValue(PASSWORD, String.class).orElse("");
+    static @Nullable InitialUser read(Config config) {
+        String name = NodeKeys.ADMIN_USERNAME.read(config);
+        String password = NodeKeys.ADMIN_PASSWORD.read(config);
         if (name.isEmpty() && password.isEmpty()) {
             return null;
         }

@@ -9,12 +9,13 @@ import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.security.sasl.InitialUser;
-import io.smallrye.config.SmallRyeConfig;
+import io.rowlock.ports.settings.InvalidConfigException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the settings below {@code rowlock.broker.}: converts units, and rejects values with which clients could not work. */
@@ -43,11 +44,11 @@ final class BrokerValues {
      * @param administrator is added to {@code super.users}
      */
     static BrokerSettings read(
-            SmallRyeConfig config, boolean alone, @Nullable InitialUser administrator, Consumer<String> warnings) {
+            Config config, boolean alone, @Nullable InitialUser administrator, Consumer<String> warnings) {
         Map<String, String> written = new HashMap<>();
         Map<String, String> values = new HashMap<>();
         for (Setting setting : BrokerConfigs.all()) {
-            config.getOptionalValue(KnownKeys.BROKER + setting.name(), String.class)
+            config.getOptionalValue(NodeKeys.BROKER + setting.name(), String.class)
                     .ifPresent(value -> {
                         written.put(setting.name(), value);
                         values.put(setting.name(), withoutUnit(setting.name(), value));
@@ -64,10 +65,9 @@ final class BrokerValues {
             checkLimits(settings);
             checkMappingRules(settings);
             if (alone && settings.defaultReplicationFactor() > 1) {
-                warnings.accept(
-                        KnownKeys.BROKER + "default.replication.factor is " + settings.defaultReplicationFactor()
-                                + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
-                                + " write 1, or set quarkus.datasource.jdbc.url to form a cluster");
+                warnings.accept(NodeKeys.BROKER + "default.replication.factor is " + settings.defaultReplicationFactor()
+                        + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
+                        + " write 1, or set quarkus.datasource.jdbc.url to form a cluster");
             }
             warnAboutBatchSize(settings, warnings);
             return settings;
@@ -76,7 +76,7 @@ final class BrokerValues {
             String value = written.getOrDefault(name, "");
             String message = ValueParser.visible(String.valueOf(e.getMessage())).replaceFirst("\\.$", "");
             String original = value.equals(values.getOrDefault(name, "")) ? "" : " is '" + value + "'";
-            throw new InvalidConfigException(KnownKeys.BROKER + name + original + ": " + message + ".");
+            throw new InvalidConfigException(NodeKeys.BROKER + name + original + ": " + message + ".");
         }
     }
 
@@ -85,7 +85,7 @@ final class BrokerValues {
             settings.sasl().oauth().requireComplete();
         } catch (InvalidSettingException e) {
             throw new InvalidConfigException(
-                    KnownKeys.BROKER + e.settingName() + " is not set. " + e.getMessage() + ".");
+                    NodeKeys.BROKER + e.settingName() + " is not set. " + e.getMessage() + ".");
         }
     }
 
@@ -103,7 +103,7 @@ final class BrokerValues {
             return value;
         }
         if (time.toMillis() % unit.toMillis() != 0) {
-            throw ValueParser.invalid(KnownKeys.BROKER + name, value, "a whole number of " + unitName);
+            throw ValueParser.invalid(NodeKeys.BROKER + name, value, "a whole number of " + unitName);
         }
         return Long.toString(time.toMillis() / unit.toMillis());
     }
@@ -143,7 +143,7 @@ final class BrokerValues {
             PrincipalMappingRules.parse(settings.sslPrincipalMappingRules());
         } catch (IllegalArgumentException e) {
             throw new InvalidConfigException(
-                    KnownKeys.BROKER + "ssl.principal.mapping.rules is invalid: " + e.getMessage() + ".");
+                    NodeKeys.BROKER + "ssl.principal.mapping.rules is invalid: " + e.getMessage() + ".");
         }
     }
 
@@ -153,7 +153,7 @@ final class BrokerValues {
             return;
         }
         String prefix =
-                KnownKeys.BROKER + "message.max.bytes is " + settings.messageMaxBytes() + ", but " + KnownKeys.BROKER;
+                NodeKeys.BROKER + "message.max.bytes is " + settings.messageMaxBytes() + ", but " + NodeKeys.BROKER;
         if (settings.messageMaxBytes() > settings.socketRequestMaxBytes()) {
             warnings.accept(prefix + "socket.request.max.bytes limits requests to " + settings.socketRequestMaxBytes()
                     + ": raise that too");
@@ -166,13 +166,13 @@ final class BrokerValues {
 
     private static void atLeast(String name, long value, long min, String reason) {
         if (value < min) {
-            throw ValueParser.invalid(KnownKeys.BROKER + name, Long.toString(value), "at least " + min + ", " + reason);
+            throw ValueParser.invalid(NodeKeys.BROKER + name, Long.toString(value), "at least " + min + ", " + reason);
         }
     }
 
     private static void atMost(String name, long value, long max, String reason) {
         if (value > max) {
-            throw ValueParser.invalid(KnownKeys.BROKER + name, Long.toString(value), "at most " + max + ", " + reason);
+            throw ValueParser.invalid(NodeKeys.BROKER + name, Long.toString(value), "at most " + max + ", " + reason);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.node.config;
 
 import io.quarkus.runtime.configuration.ConfigurationException;
+import io.rowlock.ports.settings.SettingText;
 import io.smallrye.config.ConfigValidationException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,16 +31,16 @@ public final class ConfigFailures {
         return null;
     }
 
-    static String describe(String message) {
+    public static String describe(String message) {
         Matcher empty = EMPTY.matcher(message);
         if (empty.find()) {
-            return empty.group(1) + " is empty: write a value, or leave the setting out.";
+            return emptyValue(empty.group(1));
         }
         Matcher unresolved = UNRESOLVED.matcher(message);
         if (unresolved.find()) {
             String key = unresolved.group(2);
             String name = unresolved.group(1);
-            if (ValueCleanup.isSecret(key)) {
+            if (SettingText.isSecret(key)) {
                 return key + " is a ${...} reference to something that is not set: set it, or put the secret into a"
                         + " variable and refer to that.";
             }
@@ -52,12 +53,16 @@ public final class ConfigFailures {
         Matcher notConverted = NOT_CONVERTED.matcher(message);
         if (notConverted.find()) {
             String key = notConverted.group(1);
-            return ValueCleanup.isSecret(key)
+            return SettingText.isSecret(key)
                     ? key + " has an invalid value: correct it."
                     : key + " is '" + ValueParser.visible(notConverted.group(2)) + "', which is invalid ("
                             + oneLine(notConverted.group(3)) + "): correct it.";
         }
         return "A setting is invalid (" + oneLine(message) + "): correct it.";
+    }
+
+    static String emptyValue(String key) {
+        return key + " is empty: write a value, or leave the setting out.";
     }
 
     private static String oneLine(String message) {

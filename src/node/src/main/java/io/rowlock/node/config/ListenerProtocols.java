@@ -3,10 +3,12 @@ package io.rowlock.node.config;
 import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.ports.settings.InvalidConfigException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,25 +19,23 @@ final class ListenerProtocols {
 
     private static final String DEFAULT_MECHANISMS = "SCRAM-SHA-256,SCRAM-SHA-512,PLAIN";
 
-    private final ListenersConfig.Listener config;
-    private final String prefix;
+    private final Config config;
+    private final String segment;
     private final boolean forPeers;
+    private final NodeKey<SecurityProtocol> protocolKey;
     private final SecurityProtocol protocol;
 
-    ListenerProtocols(String name, ListenersConfig.Listener config) {
+    /** @param segment the listener's name as it is written in keys */
+    ListenerProtocols(Config config, String name, String segment) {
         this.config = config;
-        this.prefix = KnownKeys.LISTENERS + name + ".";
+        this.segment = segment;
         this.forPeers = name.equals(ListenerSettings.PEER);
-        String written = config.protocol().strip();
-        this.protocol = Arrays.stream(SecurityProtocol.values())
-                .filter(known -> known.name().equalsIgnoreCase(written))
-                .findFirst()
-                .orElseThrow(() -> ValueParser.invalid(
-                        prefix + "protocol", written, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"));
+        this.protocolKey = NodeKeys.LISTENER_PROTOCOL.of(segment);
+        this.protocol = protocolKey.read(config);
         if (forPeers && protocol.usesSasl()) {
             throw ValueParser.invalid(
-                    prefix + "protocol",
-                    written,
+                    protocolKey.displayName(),
+                    protocolKey.text(config).orElseThrow().strip(),
                     "PLAINTEXT or SSL, because nodes authenticate each other without SASL");
         }
     }
@@ -45,57 +45,66 @@ final class ListenerProtocols {
     }
 
     List<SaslMechanism> saslMechanisms() {
+        NodeKey<List<SaslMechanism>> mechanisms = NodeKeys.SASL_MECHANISMS.of(segment);
         if (!protocol.usesSasl()) {
-            requireUnset("sasl-mechanisms", config.saslMechanisms(), "SASL_PLAINTEXT or SASL_SSL");
+            requireDefault(mechanisms, "SASL_PLAINTEXT or SASL_SSL");
             return List.of();
         }
-        String written = config.saslMechanisms().orElse(DEFAULT_MECHANISMS);
-        return Arrays.stream(written.split(",", -1))
-                .map(
-                        name -> SaslMechanism.named(name.strip().toUpperCase(Locale.ROOT))
-                                .orElseThrow(
-                                        () -> ValueParser.invalid(
-                                                prefix + "sasl-mechanisms",
-                                                written,
-                                                "one or more of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER, separated by commas")))
-                .distinct()
-                .toList();
+        return mechanisms.parse(mechanisms.text(config).orElse(DEFAULT_MECHANISMS));
     }
 
     /** A plaintext peer listener may name a configuration, with which it connects to nodes that already use TLS. */
     @Nullable
     TlsSettings tls() {
-        Optional<String> name = config.tlsConfigurationName().map(String::strip);
+        NodeKey<String> nameKey = NodeKeys.TLS_CONFIGURATION_NAME.of(segment);
+        NodeKey<ClientAuth> clientAuth = NodeKeys.CLIENT_AUTH.of(segment);
+        Optional<String> name = nameKey.find(config);
         if (!protocol.usesTls()) {
             String withTls = forPeers ? "SSL" : "SSL or SASL_SSL";
-            requireUnset(
-                    "client-auth",
-                    Optional.of(config.clientAuth()).filter(value -> !value.equalsIgnoreCase("none")),
-                    withTls);
+            requireDefault(clientAuth, withTls);
             if (!forPeers || name.isEmpty()) {
-                requireUnset("tls-configuration-name", name, withTls);
+                requireDefault(nameKey, withTls);
                 return null;
             }
         }
         return new TlsSettings(
                 name.orElse(null),
-                clientAuth(config.clientAuth()),
-                ValueParser.oneOf(prefix + "tls-engine", config.tlsEngine(), TlsSettings.Engine.class));
+                clientAuth.read(config),
+                NodeKeys.TLS_ENGINE.of(segment).read(config));
     }
 
-    private ClientAuth clientAuth(String written) {
-        return switch (written.strip().toLowerCase(Locale.ROOT)) {
+    private void requireDefault(NodeKey<?> key, String protocols) {
+        if (key.text(config)
+                .filter(value -> !value.equalsIgnoreCase(key.defaultValue()))
+                .isPresent()) {
+            throw new InvalidConfigException(key.displayName() + " has no effect, because " + protocolKey.displayName()
+                    + " is " + protocol + ": remove it, or set the protocol to " + protocols + ".");
+        }
+    }
+
+    static SecurityProtocol parseProtocol(String key, String value) {
+        String written = value.strip();
+        return Arrays.stream(SecurityProtocol.values())
+                .filter(known -> known.name().equalsIgnoreCase(written))
+                .findFirst()
+                .orElseThrow(() -> ValueParser.invalid(key, written, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL"));
+    }
+
+    static List<SaslMechanism> parseMechanisms(String key, String value) {
+        String instead = "one or more of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 and OAUTHBEARER, separated by commas";
+        return Arrays.stream(value.split(",", -1))
+                .map(name -> SaslMechanism.named(name.strip().toUpperCase(Locale.ROOT))
+                        .orElseThrow(() -> ValueParser.invalid(key, value, instead)))
+                .distinct()
+                .toList();
+    }
+
+    static ClientAuth parseClientAuth(String key, String value) {
+        return switch (value.strip().toLowerCase(Locale.ROOT)) {
             case "none" -> ClientAuth.NONE;
             case "requested" -> ClientAuth.OPTIONAL;
             case "required" -> ClientAuth.REQUIRE;
-            default -> throw ValueParser.invalid(prefix + "client-auth", written, "none, requested or required");
+            default -> throw ValueParser.invalid(key, value, "none, requested or required");
         };
-    }
-
-    private void requireUnset(String key, Optional<String> value, String protocols) {
-        if (value.isPresent()) {
-            throw new InvalidConfigException(prefix + key + " has no effect, because " + prefix + "protocol is "
-                    + protocol + ": remove it, or set the protocol to " + protocols + ".");
-        }
     }
 }

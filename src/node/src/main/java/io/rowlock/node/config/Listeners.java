@@ -1,42 +1,43 @@
 package io.rowlock.node.config;
 
 import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.ports.settings.InvalidConfigException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.Config;
 
 /** Reads the listeners, and checks that they can be bound and reached. */
 final class Listeners {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9-]{0,62}");
-    private static final Map<String, Integer> DEFAULT_PORTS = Map.of("client", 9092, ListenerSettings.PEER, 9093);
 
     private Listeners() {}
 
     /** Returns the listeners in the order of their names. */
-    static List<ListenerSettings> read(ListenersConfig config) {
-        List<ListenerSettings> listeners = new TreeMap<>(config.byName())
-                .entrySet().stream()
-                        .map(entry -> listener(entry.getKey(), entry.getValue()))
-                        .toList();
+    static List<ListenerSettings> read(Config config) {
+        List<ListenerSettings> listeners = new ArrayList<>();
+        NodeKeys.namesBelow(NodeKeys.LISTENERS, config)
+                .forEach((name, segment) -> listeners.add(listener(config, name, segment)));
         for (int i = 0; i < listeners.size(); i++) {
             ListenerSettings one = listeners.get(i);
             listeners.subList(i + 1, listeners.size()).forEach(other -> checkPair(one, other));
         }
+        checkHttp(config, listeners);
         return listeners;
     }
 
     /** Checks Quarkus' HTTP address, which must not take a listener's port. Port 0 or -1 selects a free port. */
-    static void checkHttp(String writtenHost, String writtenPort, List<ListenerSettings> listeners) {
-        String host = Hosts.checked("quarkus.http.host", writtenHost);
-        int port = writtenPort.equals("-1") ? 0 : ValueParser.wholeNumber("quarkus.http.port", writtenPort, 0, 65_535);
+    private static void checkHttp(Config config, List<ListenerSettings> listeners) {
+        String host = host(config, NodeKeys.HTTP_HOST);
+        int port = NodeKeys.HTTP_PORT.read(config);
         for (ListenerSettings listener : listeners) {
             if (listener.port() == port && Hosts.overlap(listener.host(), host)) {
-                throw new InvalidConfigException("quarkus.http.port and " + KnownKeys.LISTENERS + listener.name()
-                        + ".port are both " + port + ": write different ports.");
+                throw new InvalidConfigException(NodeKeys.HTTP_PORT.name() + " and "
+                        + NodeKeys.LISTENER_PORT.of(listener.name()).name() + " are both " + port
+                        + ": write different ports.");
             }
         }
     }
@@ -54,29 +55,27 @@ final class Listeners {
         }
     }
 
-    private static ListenerSettings listener(String name, ListenersConfig.Listener config) {
-        String prefix = KnownKeys.LISTENERS + name + ".";
+    private static ListenerSettings listener(Config config, String name, String segment) {
         if (!NAME.matcher(name).matches()) {
             throw new InvalidConfigException(
                     "'" + name + "' is not a valid listener name: write a lower-case letter, and then"
                             + " up to 62 lower-case letters, digits and hyphens.");
         }
-        String portText = config.port().orElse(DEFAULT_PORTS.containsKey(name) ? "" + DEFAULT_PORTS.get(name) : "");
-        int port = ValueParser.wholeNumber(prefix + "port", portText, 1, 65_535);
-        String host = Hosts.checked(prefix + "host", config.host());
-        ListenerProtocols security = new ListenerProtocols(name, config);
-        String advertisedKey = prefix + "advertised-host";
-        String advertisedHost = config.advertisedHost()
+        NodeKey<Integer> portKey = NodeKeys.LISTENER_PORT.of(segment);
+        int port = portKey.parse(portKey.text(config).orElse(NodeKeys.DEFAULT_PORTS.getOrDefault(name, "")));
+        String host = host(config, NodeKeys.LISTENER_HOST.of(segment));
+        ListenerProtocols security = new ListenerProtocols(config, name, segment);
+        NodeKey<String> advertisedKey = NodeKeys.ADVERTISED_HOST.of(segment);
+        String advertisedHost = advertisedKey
+                .text(config)
                 .filter(text -> !text.isBlank())
-                .map(text -> Hosts.checked(advertisedKey, text))
-                .orElseGet(() -> Hosts.isWildcard(host) ? machineName(advertisedKey) : host);
+                .map(text -> Hosts.checked(advertisedKey.displayName(), text))
+                .orElseGet(() -> Hosts.isWildcard(host) ? machineName(advertisedKey.displayName()) : host);
         if (!Hosts.isConnectable(advertisedHost)) {
             throw ValueParser.invalid(
-                    advertisedKey, advertisedHost, "a name or an address that clients can connect to");
+                    advertisedKey.displayName(), advertisedHost, "a name or an address that clients can connect to");
         }
-        int advertisedPort = config.advertisedPort()
-                .map(text -> ValueParser.wholeNumber(prefix + "advertised-port", text, 1, 65_535))
-                .orElse(port);
+        int advertisedPort = NodeKeys.ADVERTISED_PORT.of(segment).find(config).orElse(port);
         return new ListenerSettings(
                 name,
                 host,
@@ -84,6 +83,10 @@ final class Listeners {
                 new Endpoint(advertisedHost, advertisedPort, security.protocol().name()),
                 security.saslMechanisms(),
                 security.tls());
+    }
+
+    private static String host(Config config, NodeKey<String> key) {
+        return Hosts.checked(key.displayName(), key.read(config));
     }
 
     private static String machineName(String advertisedKey) {

@@ -3,16 +3,20 @@ package io.rowlock.node.config;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.http.HttpSettings;
 import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.ports.SystemLimits;
+import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.sql.SourceSettings;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.eclipse.microprofile.config.Config;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,14 +56,8 @@ public record NodeSettings(
         @Nullable String databaseUrl,
         Duration databaseStartTimeout) {
 
-    private static final Duration SHORTEST_TTL = Duration.ofSeconds(2);
-    private static final Duration LONGEST_TTL = Duration.ofMinutes(5);
-    private static final int FEWEST_OPEN_FILES = 16;
-    private static final int MOST_OPEN_FILES = 10_000_000;
+    static final int FEWEST_OPEN_FILES = 16;
     private static final int OPEN_FILES_ENOUGH = 10_000;
-    private static final long SMALLEST_JOURNAL = 1 << 20;
-    private static final long LARGEST_JOURNAL_THRESHOLD = 1 << 20;
-    private static final Pattern RACK_MISTAKE = Pattern.compile("^[" + ValueCleanup.QUOTES + "]|\"$|\\$\\(|\\p{Cntrl}");
 
     public NodeSettings {
         listeners = List.copyOf(listeners);
@@ -76,101 +74,58 @@ public record NodeSettings(
      */
     public void checkDiskSize(long diskBytes) {
         if (diskBytes > 0 && diskReserveBytes >= diskBytes) {
-            throw new InvalidConfigException("rowlock.log.disk-reserve is " + diskReserveBytes
+            throw new InvalidConfigException(NodeKeys.DISK_RESERVE.name() + " is " + diskReserveBytes
                     + " bytes, but the disk of the data directory has only " + diskBytes
                     + ", so no record could be stored: write a smaller reserve.");
         }
     }
 
-    /** @throws InvalidConfigException for the first value that is wrong */
-    static NodeSettings of(
-            NodeConfig node,
-            Path dataDir,
-            List<ListenerSettings> listeners,
-            LeaseConfig lease,
-            LogConfig log,
-            HealthConfig health,
-            BrokerSettings broker,
-            @Nullable InitialUser administrator,
-            OutboxConfig outbox,
-            HttpConfig http,
-            @Nullable String databaseUrl,
-            String databaseStartTimeout) {
-        if (databaseUrl != null && !DatabaseUrl.isForPostgres(databaseUrl)) {
-            throw ValueParser.invalid(
-                    "quarkus.datasource.jdbc.url",
-                    DatabaseUrl.withoutSecrets(databaseUrl),
-                    "a URL such as jdbc:postgresql://host:5432/rowlock, with the credentials in quarkus.datasource.username and"
-                            + " quarkus.datasource.password, or leave it empty for the embedded PostgreSQL");
-        }
-        return new NodeSettings(
-                ValueParser.wholeNumber("rowlock.node-id", node.nodeId(), 0, Integer.MAX_VALUE),
+    /**
+     * @param config with {@link NodeKeys#defaults}
+     * @param dataDirectory finds the directory that the value of {@code rowlock.data-dir} means
+     * @throws InvalidConfigException for the first value that is wrong
+     */
+    public static NodeSettings read(Config config, Function<String, Path> dataDirectory, Consumer<String> warnings) {
+        NodeKeys.rejectEmptyValues(config);
+        List<ListenerSettings> listeners = Listeners.read(config);
+        Optional<String> url = NodeKeys.DATABASE_URL.text(config).filter(text -> !text.isBlank());
+        InitialUser administrator = Administrator.read(config);
+        Path dataDir = dataDirectory.apply(NodeKeys.DATA_DIR.read(config));
+        BrokerSettings broker = BrokerValues.read(config, url.isEmpty(), administrator, warnings);
+        String databaseUrl = url.map(NodeKeys.DATABASE_URL::parse).orElse(null);
+        NodeSettings settings = new NodeSettings(
+                NodeKeys.NODE_ID.read(config),
                 dataDir,
-                node.rack()
-                        .map(String::strip)
-                        .filter(rack -> !rack.isEmpty())
-                        .map(NodeSettings::rack)
-                        .orElse(null),
+                NodeKeys.RACK.find(config).filter(rack -> !rack.isEmpty()).orElse(null),
                 listeners,
-                ValueParser.duration("rowlock.lease.ttl", lease.ttl(), SHORTEST_TTL, LONGEST_TTL),
-                ValueParser.oneOf("rowlock.feature-upgrade", node.featureUpgrade(), FeatureUpgrade.class),
-                ValueParser.duration(
-                        "rowlock.health.stuck-after", health.stuckAfter(), Duration.ofSeconds(1), Duration.ofHours(1)),
-                ValueParser.oneOf("rowlock.log.durability", log.durability(), Durability.class),
-                openFiles(log.openFiles()),
-                ValueParser.bytes("rowlock.log.disk-reserve", log.diskReserve()),
-                journal(log),
+                NodeKeys.LEASE_TTL.read(config),
+                NodeKeys.FEATURE_UPGRADE.read(config),
+                NodeKeys.STUCK_AFTER.read(config),
+                NodeKeys.DURABILITY.read(config),
+                NodeKeys.OPEN_FILES.find(config).orElseGet(() -> openFilesWithin(SystemLimits.openFilesMax())),
+                NodeKeys.DISK_RESERVE.read(config),
+                new JournalConfig(NodeKeys.JOURNAL_SIZE.read(config), NodeKeys.JOURNAL_THRESHOLD.read(config)),
                 broker,
                 administrator,
-                OutboxSources.read(outbox),
-                HttpSettings.of(http, listeners),
+                OutboxSources.read(config),
+                HttpSettingsParser.parse(config, listeners),
                 databaseUrl,
-                ValueParser.duration(
-                        NodeConfigReader.START_TIMEOUT,
-                        databaseStartTimeout,
-                        Duration.ofSeconds(1),
-                        Duration.ofHours(1)));
-    }
-
-    private static JournalConfig journal(LogConfig log) {
-        long size = ValueParser.bytes("rowlock.log.journal-size", log.journalSize());
-        if (size > 0 && size < SMALLEST_JOURNAL) {
-            throw ValueParser.invalid(
-                    "rowlock.log.journal-size", log.journalSize(), "at least 1M, or 0 for no journal");
+                NodeKeys.DATABASE_START_TIMEOUT.read(config));
+        if (listeners.stream().anyMatch(listener -> listener.saslMechanisms().contains(SaslMechanism.OAUTHBEARER))) {
+            BrokerValues.requireOAuth(broker);
         }
-        long threshold = ValueParser.bytes("rowlock.log.journal-threshold", log.journalThreshold());
-        if (threshold > LARGEST_JOURNAL_THRESHOLD) {
-            throw ValueParser.invalid("rowlock.log.journal-threshold", log.journalThreshold(), "at most 1M");
+        if (url.isEmpty() && NodeKeys.DATABASE_USERNAME.text(config).isPresent()) {
+            warnings.accept(NodeKeys.DATABASE_USERNAME.name() + " is ignored: " + NodeKeys.DATABASE_URL.name()
+                    + " is not set, so the node runs the embedded PostgreSQL");
         }
-        return new JournalConfig(size, threshold);
-    }
-
-    private static int openFiles(Optional<String> value) {
-        return value.map(text ->
-                        ValueParser.wholeNumber("rowlock.log.open-files", text, FEWEST_OPEN_FILES, MOST_OPEN_FILES))
-                .orElseGet(() -> openFilesWithin(SystemLimits.openFilesMax()));
+        return settings;
     }
 
     /**
      * Half of the process's limit. The other half is for connections, and for partition files that are open only
      * briefly. The cap is enough because unused files are closed soon.
      */
-    static int openFilesWithin(long processLimit) {
+    public static int openFilesWithin(long processLimit) {
         return (int) Math.max(FEWEST_OPEN_FILES, Math.min(OPEN_FILES_ENOUGH, processLimit / 2));
-    }
-
-    /** Kafka's protocol limits a string to 32,767 bytes. */
-    private static String rack(String rack) {
-        if (rack.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE) {
-            throw new InvalidConfigException(
-                    "rowlock.rack is longer than 32767 bytes: write a name such as eu-west-1a.");
-        }
-        if (RACK_MISTAKE.matcher(rack).find()) {
-            throw ValueParser.invalid(
-                    "rowlock.rack",
-                    rack,
-                    "a name such as eu-west-1a, without stray quotes, $(...) or control characters");
-        }
-        return rack;
     }
 }

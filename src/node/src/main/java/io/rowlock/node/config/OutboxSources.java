@@ -1,41 +1,41 @@
 package io.rowlock.node.config;
 
 import io.rowlock.broker.security.Principal;
+import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.sql.SourceSettings;
 import java.util.List;
-import java.util.TreeMap;
+import org.eclipse.microprofile.config.Config;
 
 /** Validates the settings of outbox sources. */
 final class OutboxSources {
-    static final String PREFIX = "rowlock.outbox.sources.";
 
     private OutboxSources() {}
 
     /** Returns the sources in order of their names. */
-    static List<SourceSettings> read(OutboxConfig config) {
-        return new TreeMap<>(config.sources())
-                .entrySet().stream()
-                        .map(each -> read(each.getKey(), each.getValue()))
-                        .toList();
+    static List<SourceSettings> read(Config config) {
+        return NodeKeys.namesBelow(NodeKeys.SOURCES, config).entrySet().stream()
+                .map(source -> read(config, source.getKey(), source.getValue()))
+                .toList();
     }
 
-    private static SourceSettings read(String name, OutboxConfig.Source source) {
-        String key = PREFIX + name;
-        String url = source.url()
+    private static SourceSettings read(Config config, String name, String segment) {
+        String key = NodeKeys.SOURCES + name;
+        String url = NodeKeys.SOURCE_URL
+                .of(segment)
+                .find(config)
                 .orElseThrow(() -> new InvalidConfigException(
                         key + ".url is not set: write the JDBC URL of the application's database."));
-        Principal principal = source.principal()
-                .map(text -> principal(key + ".principal", text))
-                .orElse(null);
+        String username = NodeKeys.SOURCE_USERNAME.of(segment).find(config).orElse(null);
+        String password = NodeKeys.SOURCE_PASSWORD.of(segment).find(config).orElse(null);
+        Principal principal = NodeKeys.SOURCE_PRINCIPAL.of(segment).find(config).orElse(null);
         try {
-            return new SourceSettings(
-                    name, url, source.username().orElse(null), source.password().orElse(null), principal);
+            return new SourceSettings(name, url, username, password, principal);
         } catch (IllegalArgumentException e) {
             throw new InvalidConfigException("In " + ValueParser.visible(key) + ", " + e.getMessage() + ".");
         }
     }
 
-    private static Principal principal(String key, String text) {
+    static Principal parsePrincipal(String key, String text) {
         int colon = text.indexOf(':');
         if (colon < 1 || colon == text.length() - 1) {
             throw ValueParser.invalid(key, text, "a principal such as User:shop");

@@ -1,32 +1,52 @@
 package io.rowlock.node.config;
 
+import io.rowlock.node.config.NodeKey.Parser;
+import io.rowlock.ports.settings.InvalidConfigException;
+import io.rowlock.store.database.DatabaseUrl;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.function.LongPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Parses setting values. Its errors say what to write instead. */
-final class ValueParser {
+public final class ValueParser {
+
+    /** Straight and typographic quotes. */
+    public static final String QUOTES = "\"'\u2018\u2019\u201c\u201d\u201e\u00ab\u00bb";
+
+    static final Parser<String> TEXT = (key, value) -> value;
+    static final Parser<Boolean> FLAG = (key, value) -> oneOf(Flag.class).parse(key, value) == Flag.TRUE;
+
+    private static final Pattern RACK_MISTAKE = Pattern.compile("^[" + QUOTES + "]|\"$|\\$\\(|\\p{Cntrl}");
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})(ms|s|m|h|d)");
 
     private static final Pattern BYTES = Pattern.compile("(\\d{1,12})(?:([KMGT])I?)?B?");
 
+    private enum Flag {
+        TRUE,
+        FALSE
+    }
+
     private ValueParser() {}
 
-    static int wholeNumber(String key, String value, int min, int max) {
-        try {
-            int number = Integer.parseInt(value.strip());
-            if (number >= min && number <= max) {
-                return number;
+    static Parser<Integer> wholeNumber(int min, int max) {
+        return (key, value) -> {
+            try {
+                int number = Integer.parseInt(value.strip());
+                if (number >= min && number <= max) {
+                    return number;
+                }
+            } catch (NumberFormatException e) {
+                // Falls through to the same error as a number out of range.
             }
-        } catch (NumberFormatException e) {
-            // Falls through to the same error as a number out of range.
-        }
-        throw invalid(key, value, "a whole number from " + min + " to " + max);
+            throw invalid(key, value, "a whole number from " + min + " to " + max);
+        };
     }
 
     /** Returns null unless the value is a number with a unit. */
@@ -45,13 +65,17 @@ final class ValueParser {
         };
     }
 
-    static Duration duration(String key, String value, Duration min, Duration max) {
-        Duration duration = parseDuration(value);
-        if (duration != null && duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
-            return duration;
-        }
-        throw invalid(
-                key, value, "a time such as 6s or 1500ms, from " + min.toSeconds() + "s to " + max.toSeconds() + "s");
+    static Parser<Duration> duration(Duration min, Duration max) {
+        return (key, value) -> {
+            Duration duration = parseDuration(value);
+            if (duration != null && duration.compareTo(min) >= 0 && duration.compareTo(max) <= 0) {
+                return duration;
+            }
+            throw invalid(
+                    key,
+                    value,
+                    "a time such as 6s or 1500ms, from " + min.toSeconds() + "s to " + max.toSeconds() + "s");
+        };
     }
 
     /** Returns null unless the value is a size. G, GB, Gi and GiB all mean 2^30 bytes, as G does in Quarkus. */
@@ -65,32 +89,69 @@ final class ValueParser {
         return amount <= (Long.MAX_VALUE >> shift) ? amount << shift : null;
     }
 
-    static long bytes(String key, String value) {
-        Long bytes = parseBytes(value);
-        if (bytes == null) {
-            throw invalid(key, value, "a number of bytes such as 1G, 512M or 0");
-        }
-        return bytes;
-    }
-
-    static <E extends Enum<E>> E oneOf(String key, String value, Class<E> type) {
-        for (E constant : type.getEnumConstants()) {
-            if (constant.name().equalsIgnoreCase(value.strip())) {
-                return constant;
+    static Parser<Long> bytes() {
+        return (key, value) -> {
+            Long bytes = parseBytes(value);
+            if (bytes == null) {
+                throw invalid(key, value, "a number of bytes such as 1G, 512M or 0");
             }
-        }
-        String names = Arrays.stream(type.getEnumConstants())
-                .map(constant -> constant.name().toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining(", "));
-        throw invalid(key, value, "one of " + names);
+            return bytes;
+        };
     }
 
-    static InvalidConfigException invalid(String key, String value, String instead) {
+    static Parser<Long> bytes(LongPredicate allowed, String instead) {
+        return (key, value) -> {
+            long bytes = bytes().parse(key, value);
+            if (!allowed.test(bytes)) {
+                throw invalid(key, value, instead);
+            }
+            return bytes;
+        };
+    }
+
+    static <E extends Enum<E>> Parser<E> oneOf(Class<E> type) {
+        return (key, value) -> {
+            for (E constant : type.getEnumConstants()) {
+                if (constant.name().equalsIgnoreCase(value.strip())) {
+                    return constant;
+                }
+            }
+            String names = Arrays.stream(type.getEnumConstants())
+                    .map(constant -> constant.name().toLowerCase(Locale.ROOT))
+                    .collect(Collectors.joining(", "));
+            throw invalid(key, value, "one of " + names);
+        };
+    }
+
+    /** Kafka's protocol limits a string to 32,767 bytes. */
+    static String rack(String key, String value) {
+        String rack = value.strip();
+        if (rack.getBytes(StandardCharsets.UTF_8).length > Short.MAX_VALUE) {
+            throw new InvalidConfigException(key + " is longer than 32767 bytes: write a name such as eu-west-1a.");
+        }
+        if (RACK_MISTAKE.matcher(rack).find()) {
+            throw invalid(key, rack, "a name such as eu-west-1a, without stray quotes, $(...) or control characters");
+        }
+        return rack;
+    }
+
+    static String databaseUrl(String key, String url) {
+        if (!DatabaseUrl.isForPostgres(url)) {
+            throw invalid(
+                    key,
+                    DatabaseUrl.withoutSecrets(url),
+                    "a URL such as jdbc:postgresql://host:5432/rowlock, with the credentials in quarkus.datasource.username and"
+                            + " quarkus.datasource.password, or leave it empty for the embedded PostgreSQL");
+        }
+        return url;
+    }
+
+    public static InvalidConfigException invalid(String key, String value, String instead) {
         return new InvalidConfigException(key + " is '" + visible(value) + "': write " + instead + ".");
     }
 
     /** Replaces characters that are invisible or resemble ASCII punctuation by their code, as in {@code <U+00A0>}. */
-    static String visible(String text) {
+    public static String visible(String text) {
         StringBuilder shown = new StringBuilder();
         text.codePoints().forEach(c -> {
             if ((c >= ' ' && c <= '~') || Character.isLetterOrDigit(c)) {

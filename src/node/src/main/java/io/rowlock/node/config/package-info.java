@@ -1,4 +1,4 @@
-/** Reads and validates the node's settings before anything starts. */
+/** Declares and validates the node's settings. */
 @NullMarked
 package io.rowlock.node.config;
 

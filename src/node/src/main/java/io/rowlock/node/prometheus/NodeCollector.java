@@ -6,10 +6,10 @@ import io.quarkus.runtime.StartupEvent;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.node.boot.Engine;
 import io.rowlock.node.boot.NodeStatus;
-import io.rowlock.node.group.PostgresGroupStore;
-import io.rowlock.node.group.StoredGroupMetrics;
-import io.rowlock.node.metadata.PostgresMetadataStore;
-import io.rowlock.node.metrics.NodeMetrics;
+import io.rowlock.store.coordinator.PostgresCoordinatorStore;
+import io.rowlock.store.coordinator.StoredGroupMetrics;
+import io.rowlock.store.metadata.PostgresMetadataStore;
+import io.rowlock.store.metrics.NodeMetrics;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -24,14 +24,14 @@ public class NodeCollector extends Collector {
     private final NodeStatus status;
     private final Engine engine;
     private final PostgresMetadataStore metadata;
-    private final PostgresGroupStore groups;
+    private final PostgresCoordinatorStore groups;
     private final StoredGroupMetrics storedGroups;
 
     NodeCollector(
             NodeStatus status,
             Engine engine,
             PostgresMetadataStore metadata,
-            PostgresGroupStore groups,
+            PostgresCoordinatorStore groups,
             StoredGroupMetrics storedGroups) {
         this.status = status;
         this.engine = engine;

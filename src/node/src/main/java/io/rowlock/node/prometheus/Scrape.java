@@ -6,7 +6,7 @@ import io.prometheus.client.Collector.MetricFamilySamples.Sample;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.node.metrics.NodeMetrics;
+import io.rowlock.store.metrics.NodeMetrics;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

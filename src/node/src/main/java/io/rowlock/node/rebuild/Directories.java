@@ -2,8 +2,8 @@ package io.rowlock.node.rebuild;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.TimelinePosition;
-import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.rebuild.RebuildException.Subject;
+import io.rowlock.store.jdbc.DatabaseContents;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.CorruptLogException;

@@ -4,8 +4,8 @@ import static io.rowlock.node.rebuild.MetadataSnapshot.JSON;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.TimelinePosition;
-import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.rebuild.Inventory.Replica;
+import io.rowlock.store.jdbc.DatabaseContents;
 import jakarta.json.JsonArray;
 import jakarta.json.JsonArrayBuilder;
 import jakarta.json.JsonNumber;

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -39,13 +40,16 @@ final class MetadataSnapshot {
 
     private MetadataSnapshot() {}
 
-    /** Whether a change makes the snapshot of {@code previous} out of date. Takes time in proportion to the changed topics. */
+    /** Whether a change makes the snapshot of {@code previous} out of date. Takes time in proportion to the change. */
     static boolean isOutdatedBy(MetadataImage previous, MetadataDelta delta) {
         return delta.complete()
                 || delta.brokerOverrides() != null
                 || !delta.entries().isEmpty()
                 || !delta.deletedTopics().isEmpty()
-                || delta.topics().stream().anyMatch(topic -> differs(previous, topic));
+                || delta.topics().stream().anyMatch(topic -> differs(previous, topic))
+                || delta.partitions().entrySet().stream()
+                        .anyMatch(changed ->
+                                anyMoved(Objects.requireNonNull(previous.topic(changed.getKey())), changed.getValue()));
     }
 
     private static boolean differs(MetadataImage previous, TopicInfo topic) {
@@ -53,12 +57,14 @@ final class MetadataSnapshot {
         return before == null
                 || !before.configs().equals(topic.configs())
                 || before.partitions().size() != topic.partitions().size()
-                || topic.partitions().stream()
-                        .anyMatch(partition -> !partition
-                                .targetReplicas()
-                                .equals(before.partitions()
-                                        .get(partition.index())
-                                        .targetReplicas()));
+                || anyMoved(before, topic.partitions());
+    }
+
+    private static boolean anyMoved(TopicInfo before, List<PartitionInfo> partitions) {
+        return partitions.stream()
+                .anyMatch(partition -> !partition
+                        .targetReplicas()
+                        .equals(before.partitions().get(partition.index()).targetReplicas()));
     }
 
     static byte[] encode(MetadataImage image) {

@@ -1,8 +1,8 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.node.metadata.ClusterRebuild;
-import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.node.rebuild.RebuildException.Subject;
+import io.rowlock.store.jdbc.DatabaseContents;
+import io.rowlock.store.metadata.ClusterRebuild;
 import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.SQLException;

@@ -61,7 +61,7 @@ record RebuildPlan(
         return topics;
     }
 
-    /** A node retains the directories of a topic that was deleted while the node was down. In doubt the topic is restored. */
+    /** A node keeps the directories of a topic that was deleted while the node was down. In doubt the topic is restored. */
     private static boolean isDeleted(
             TopicPlan topic, MetadataImage snapshot, boolean snapshotCurrent, Map<Key, TopicPlan> topics) {
         if (topic.stored() != null) {

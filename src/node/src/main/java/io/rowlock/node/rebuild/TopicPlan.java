@@ -1,8 +1,8 @@
 package io.rowlock.node.rebuild;
 
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.log.check.LogFormats;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,8 +2,8 @@ package io.rowlock.node.registry;
 
 import io.rowlock.broker.gateway.Caller;
 import io.rowlock.broker.gateway.RequestGateway;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.store.SettingsEntry;

@@ -1,23 +1,15 @@
 package io.rowlock.node.registry;
 
-import io.rowlock.node.http.Callers;
-import io.rowlock.node.http.Gateways;
-import io.rowlock.node.http.HttpFeature;
-import io.rowlock.node.http.HttpProblem;
-import io.rowlock.node.http.ResponseBodies;
+import io.rowlock.http.Callers;
+import io.rowlock.http.Gateways;
+import io.rowlock.http.HttpFeature;
+import io.rowlock.http.HttpProblem;
+import io.rowlock.http.ResponseBodies;
 import io.rowlock.registry.rest.RestApi;
-import io.rowlock.registry.rest.RestRequest;
 import io.rowlock.registry.rest.RestResponse;
-import io.rowlock.registry.rules.RegistryAccess;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
-import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import jakarta.inject.Singleton;
 
 /** Serves the schema registry below {@code /registry}. */
@@ -32,41 +24,16 @@ class RegistryFeature implements HttpFeature {
 
     @Override
     public String path() {
-        return "/registry";
+        return RestApi.PATH;
     }
 
     @Override
     public Router createRouter(Vertx vertx) {
-        RestApi api = new RestApi(node.registry(), node::clusterId);
-        Router router = Router.router(vertx);
-        router.route().handler(context -> serve(api, context));
-        return router;
-    }
-
-    private void serve(RestApi api, RoutingContext context) {
-        HttpServerRequest http = context.request();
-        Buffer body = context.body().buffer();
-        RestRequest request = new RestRequest(
-                http.method().name(),
-                context.normalizedPath().substring(path().length()),
-                http.query(),
-                http.getHeader(HttpHeaders.CONTENT_TYPE),
-                http.getHeader(HttpHeaders.ACCEPT),
-                body == null ? Buffer.buffer() : body,
-                RestRequest.rejectsNewFields(http::getHeader));
-        RegistryAccess access = new AclAccess(Gateways.of(context), Callers.of(context));
-        Promise<Void> sent = Promise.promise();
-        Future.fromCompletionStage(
-                        api.handle(request, access, sent.future().toCompletionStage()),
-                        context.vertx().getOrCreateContext())
-                .onFailure(context::fail)
-                .compose(response -> {
-                    context.response()
-                            .setStatusCode(response.status())
-                            .putHeader(HttpHeaders.CONTENT_TYPE, response.contentType());
-                    return ResponseBodies.send(context, Buffer.buffer(response.body()));
-                })
-                .onComplete(sent);
+        return new RestApi(node.registry(), node::clusterId)
+                .createRouter(
+                        vertx,
+                        context -> new AclAccess(Gateways.of(context), Callers.of(context)),
+                        ResponseBodies::send);
     }
 
     @Override

@@ -3,15 +3,15 @@ package io.rowlock.node.tls;
 import io.quarkus.tls.TlsConfiguration;
 import io.quarkus.tls.TlsConfigurationRegistry;
 import io.quarkus.tls.runtime.VertxCertificateHolder;
-import io.rowlock.broker.RunningBroker;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.ListenerSecurity;
 import io.rowlock.broker.security.PrincipalMappingRules;
-import io.rowlock.node.config.InvalidConfigException;
 import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.TlsSettings;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.settings.InvalidConfigException;
 import io.vertx.core.Vertx;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -79,14 +79,14 @@ public class ListenerCertificates {
     }
 
     /** Returns the listener as the broker takes it. Call it after {@link #start}. */
-    public RunningBroker.Address address(ListenerSettings listener, PrincipalMappingRules principalMapping) {
+    public ListenerAddress address(ListenerSettings listener, PrincipalMappingRules principalMapping) {
         ListenerCertificate certificate = byListener.get(listener.name());
         ListenerSecurity security = new ListenerSecurity(
                 listener.protocol(),
                 listener.saslMechanisms(),
                 certificate != null && listener.protocol().usesTls() ? certificate.server() : null,
                 principalMapping);
-        return new RunningBroker.Address(
+        return new ListenerAddress(
                 listener.name(),
                 listener.host(),
                 listener.port(),

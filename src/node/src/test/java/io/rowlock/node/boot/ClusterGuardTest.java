@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.directory.DirectoryOwner;
-import io.rowlock.node.metadata.DatabaseContents;
 import io.rowlock.ports.RealDisk;
+import io.rowlock.store.jdbc.DatabaseContents;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

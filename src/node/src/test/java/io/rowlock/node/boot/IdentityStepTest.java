@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.DirectoryOwner;
-import io.rowlock.node.metadata.RegisteredNode;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.store.metadata.RegisteredNode;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;

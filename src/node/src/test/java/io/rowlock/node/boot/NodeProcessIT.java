@@ -2,8 +2,8 @@ package io.rowlock.node.boot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.node.cli.Version;
-import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.node.command.Version;
+import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;

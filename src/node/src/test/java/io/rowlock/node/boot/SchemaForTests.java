@@ -2,6 +2,7 @@ package io.rowlock.node.boot;
 
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.runtime.StartupEvent;
+import io.rowlock.store.schema.SchemaMigration;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;

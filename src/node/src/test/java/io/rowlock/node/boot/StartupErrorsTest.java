@@ -3,7 +3,7 @@ package io.rowlock.node.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.runtime.configuration.ConfigurationException;
-import io.rowlock.node.config.InvalidConfigException;
+import io.rowlock.ports.settings.InvalidConfigException;
 import java.net.UnknownHostException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;

@@ -45,19 +45,21 @@ class NativeImageTest {
             // The field ExtendedOpenOption.DIRECT is registered.
             "io.rowlock.ports.RealDisk.openForDirectWrites calls java.lang.Class.getField,.*",
             // Integer[], String[] and UUID[] are registered.
-            "io.rowlock.node.metadata.ChangeReader.addAll reads an SQL array.*",
+            "io.rowlock.store.metadata.ChangeReader.addAll reads an SQL array.*",
             // Long[][] is registered, and Long[] for an empty array.
-            "io.rowlock.node.share.ShareStateRows.\\S+ reads an SQL array.*",
+            "io.rowlock.store.share.ShareStateRows.\\S+ reads an SQL array.*",
             // A glob registers all parts of the script.
             "io.rowlock.sql.InstallScript.part calls \\S+getResourceAsStream.*",
+            // OpenApiDocumentTest registers the records of all operations.
+            "io.rowlock.http.api.request.BodyBinder.bind calls java.lang.Class.get(DeclaredConstructor|RecordComponents),.*",
             // A glob registers all files of the console.
-            "io.rowlock.node.console.ConsoleFile.read calls \\S+getResourceAsStream.*",
+            "io.rowlock.http.console.ConsoleFile.read calls \\S+getResourceAsStream.*",
             // embedsOnlyThePostgresOfItsArchitecture covers the archive.
-            "io.rowlock.node.postgres.PostgresBinaries.unpack calls \\S+getResourceAsStream.*");
+            "io.rowlock.postgres.PostgresBinaries.unpack calls \\S+getResourceAsStream.*");
 
     /** Quarkus processes these resources itself. */
-    private static final Pattern READ_BY_QUARKUS =
-            Pattern.compile("application.properties|db/.*\\.sql|META-INF/(native-image|resources|services)/.*");
+    private static final Pattern READ_BY_QUARKUS = Pattern.compile(
+            "application.properties|db/.*\\.sql|META-INF/beans.xml|META-INF/(native-image|resources|services)/.*");
 
     private static final Pattern MODULE = Pattern.compile("/src/([\\w-]+)/target/");
 

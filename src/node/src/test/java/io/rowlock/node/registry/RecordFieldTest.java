@@ -2,6 +2,7 @@ package io.rowlock.node.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.http.api.records.RecordDecoder;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,22 +1,21 @@
 package io.rowlock.registry.rest;
 
+import io.netty.handler.codec.http.QueryStringDecoder;
 import io.rowlock.registry.rules.Deadline;
-import io.rowlock.registry.rules.Limits;
-import io.rowlock.registry.rules.Queries;
-import io.rowlock.registry.rules.Queries.Filter;
 import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.rules.RegistryAccess.Right;
 import io.rowlock.registry.rules.RegistryError;
+import io.rowlock.registry.rules.RegistryLimits;
+import io.rowlock.registry.rules.RegistryQueries;
+import io.rowlock.registry.rules.RegistryQueries.Filter;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SettingsEntry;
 import io.vertx.core.json.Json;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.UUID;
@@ -40,22 +39,21 @@ final class Call {
     private final RestRequest request;
     private final RegistryAccess access;
     private final Deadline deadline;
-    private final Map<String, String> variables;
 
     /** By lower-case names without underscores, because the Python client writes {@code deleted_only} for {@code deletedOnly}. */
     private final Map<String, String> parameters = new HashMap<>();
 
-    Call(RestRequest request, RegistryAccess access, Deadline deadline, Map<String, String> variables) {
+    Call(RestRequest request, RegistryAccess access, Deadline deadline) {
         this.request = request;
         this.access = access;
         this.deadline = deadline;
-        this.variables = variables;
-        for (String pair : Objects.requireNonNullElse(request.query(), "").split("&")) {
-            String[] parts = pair.split("=", 2);
-            if (parts.length == 2 && !parts[1].isEmpty()) {
-                parameters.put(key(decode(parts[0])), decode(parts[1]));
-            }
-        }
+        decode(request.query())
+                .forEach((name, values) -> values.stream()
+                        .filter(value -> !value.isEmpty())
+                        .forEach(value -> parameters.put(key(name), value)));
+    }
+
+    void rejectUnsupportedParameters() {
         if (UNSUPPORTED.stream().anyMatch(parameters::containsKey)) {
             throw RegistryError.UNPROCESSABLE.exception(
                     "Tags, rules and associations are not supported. Omit findTags, ruleType and resourceType.");
@@ -66,12 +64,17 @@ final class Call {
         return name.replace("_", "").toLowerCase(Locale.ROOT);
     }
 
-    static String decode(String encoded) {
+    /** A semicolon is part of a value. */
+    private static Map<String, List<String>> decode(String query) {
         try {
-            return URLDecoder.decode(encoded, StandardCharsets.UTF_8);
+            return new QueryStringDecoder(query, StandardCharsets.UTF_8, false, Integer.MAX_VALUE, true).parameters();
         } catch (IllegalArgumentException e) {
-            throw RegistryError.BAD_REQUEST.exception("The URL has an invalid percent-encoding: " + encoded);
+            throw RegistryError.BAD_REQUEST.exception("The URL has an invalid percent-encoding: " + query);
         }
+    }
+
+    RestRequest request() {
+        return request;
     }
 
     RegistryAccess access() {
@@ -82,22 +85,22 @@ final class Call {
         return deadline;
     }
 
-    Queries queries(RegistryImage image) {
-        return new Queries(image, access);
+    RegistryQueries queries(RegistryImage image) {
+        return new RegistryQueries(image, access);
     }
 
     /** The path's subject, or {@link SettingsEntry#GLOBAL} if the route has none. */
     String subject() {
-        String subject = variables.get("subject");
+        String subject = request.variables().get("subject");
         return subject == null ? SettingsEntry.GLOBAL : subject(subject);
     }
 
     /** Validates a subject. */
     static String subject(String qualified) {
         String subject = withoutContext(qualified);
-        if (!Limits.isName(subject)) {
-            throw RegistryError.INVALID_SUBJECT.exception(
-                    "A subject must have 1 to " + Limits.SUBJECT_CHARS + " characters, and no control characters.");
+        if (!RegistryLimits.isName(subject)) {
+            throw RegistryError.INVALID_SUBJECT.exception("A subject must have 1 to " + RegistryLimits.SUBJECT_CHARS
+                    + " characters, and no control characters.");
         }
         return subject;
     }
@@ -117,7 +120,7 @@ final class Call {
     }
 
     int id() {
-        String id = variables.getOrDefault("id", "");
+        String id = request.variables().getOrDefault("id", "");
         return integer(id).orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + id + " not found."));
     }
 
@@ -126,7 +129,7 @@ final class Call {
     }
 
     UUID guid() {
-        String guid = variables.getOrDefault("guid", "");
+        String guid = request.variables().getOrDefault("guid", "");
         return guid(guid).orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("Schema " + guid + " not found."));
     }
 
@@ -135,11 +138,11 @@ final class Call {
     }
 
     int version() {
-        String version = variables.getOrDefault("version", "");
+        String version = request.variables().getOrDefault("version", "");
         return version.equalsIgnoreCase("latest")
-                ? Queries.LATEST
+                ? RegistryQueries.LATEST
                 : integer(version)
-                        .filter(number -> number > 0 || number == Queries.LATEST)
+                        .filter(number -> number > 0 || number == RegistryQueries.LATEST)
                         .orElseThrow(() -> RegistryError.INVALID_VERSION.exception("The version '" + version
                                 + "' is invalid. Use a number from 1 to 2147483647, -1 or 'latest'."));
     }

@@ -1,26 +1,38 @@
 package io.rowlock.registry.rest;
 
+import io.rowlock.ports.async.Stages;
 import io.rowlock.registry.SchemaRegistry;
 import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.rules.RegistryException;
 import io.rowlock.registry.store.StoreUnavailableException;
 import io.rowlock.schema.InvalidSchemaException;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves Confluent's REST API. Thread-safe and non-blocking, so an event loop may call it. */
 public final class RestApi {
+
+    /** Where a server mounts the router. */
+    public static final String PATH = "/registry";
 
     private static final System.Logger LOG = System.getLogger(RestApi.class.getName());
 
@@ -34,7 +46,7 @@ public final class RestApi {
     private static final int RESPONSE_BUDGET_BYTES = 64 << 20;
 
     private final SchemaRegistry registry;
-    private final Routes routes = new Routes();
+    private final Supplier<@Nullable String> clusterId;
     private final Semaphore getBudget = new Semaphore(BUDGET_BYTES);
     private final Semaphore otherBudget = new Semaphore(BUDGET_BYTES);
     private final Semaphore responseBudget = new Semaphore(RESPONSE_BUDGET_BYTES);
@@ -47,6 +59,40 @@ public final class RestApi {
     /** @param clusterId must not block. It returns null while the id is unknown */
     public RestApi(SchemaRegistry registry, Supplier<@Nullable String> clusterId) {
         this.registry = registry;
+        this.clusterId = clusterId;
+    }
+
+    /**
+     * Creates the routes. The server must have read a request's body before it passes the request on.
+     *
+     * @param access returns the rights of a request's sender
+     * @param send ends a response with this body. Its result completes when the body has left the server's memory, or cannot be sent
+     */
+    public Router createRouter(
+            Vertx vertx,
+            Function<RoutingContext, RegistryAccess> access,
+            BiFunction<RoutingContext, Buffer, Future<Void>> send) {
+        Router router = Router.router(vertx);
+        Routes routes = new Routes(router, (context, handler) -> {
+            Promise<Void> sent = Promise.promise();
+            String type =
+                    responseType(Objects.requireNonNullElse(context.request().getHeader(HttpHeaders.ACCEPT), ""));
+            CompletionStage<RestResponse> result = handle(
+                    RestRequest.of(context),
+                    type,
+                    handler,
+                    access.apply(context),
+                    sent.future().toCompletionStage());
+            Future.fromCompletionStage(result, vertx.getOrCreateContext())
+                    .onFailure(context::fail)
+                    .compose(response -> {
+                        context.response()
+                                .setStatusCode(response.status())
+                                .putHeader(HttpHeaders.CONTENT_TYPE, response.contentType());
+                        return send.apply(context, Buffer.buffer(response.body()));
+                    })
+                    .onComplete(sent);
+        });
         SchemaJson json = new SchemaJson(registry.parser());
         routes.add("GET", "/", call -> CompletableFuture.completedFuture(new JsonObject()));
         routes.add("GET", "/contexts", call -> CompletableFuture.completedFuture(List.of(".")));
@@ -54,6 +100,8 @@ public final class RestApi {
         new SchemaRoutes(registry, json).addTo(routes);
         new SubjectRoutes(registry, json).addTo(routes);
         new SettingsRoutes(registry).addTo(routes);
+        routes.rejectOthers();
+        return router;
     }
 
     private static JsonObject metadata(@Nullable String clusterId) {
@@ -68,13 +116,9 @@ public final class RestApi {
                 .put("id", "");
     }
 
-    /**
-     * Completes on any thread, and never exceptionally.
-     *
-     * @param sent the server completes it when the response has left its memory, or cannot be sent
-     */
-    public CompletionStage<RestResponse> handle(RestRequest request, RegistryAccess access, CompletionStage<?> sent) {
-        String type = responseType(Objects.requireNonNullElse(request.accept(), ""));
+    /** Completes on any thread, and never exceptionally. The request counts against the budgets until {@code sent} completes. */
+    private CompletionStage<RestResponse> handle(
+            RestRequest request, String type, Routes.Handler handler, RegistryAccess access, CompletionStage<?> sent) {
         Semaphore budget = request.method().equals("GET") ? getBudget : otherBudget;
         int bytes = REQUEST_BYTES + request.body().length();
         if (!budget.tryAcquire(bytes)) {
@@ -83,7 +127,7 @@ public final class RestApi {
                     RegistryError.TOO_MANY_REQUESTS.exception("The registry has too many requests. Try again later.")));
         }
         return CompletableFuture.completedFuture(request)
-                .thenCompose(admitted -> routes.dispatch(admitted, access, registry.newDeadline()))
+                .thenCompose(admitted -> handler.handle(new Call(admitted, access, registry.newDeadline())))
                 .thenApply(body -> new RestResponse(200, type, body instanceof String text ? text : Json.encode(body)))
                 .exceptionally(failure -> error(type, translate(request, failure)))
                 .thenApply(response -> charge(request, response, sent))
@@ -119,7 +163,7 @@ public final class RestApi {
     }
 
     private static RegistryException translate(RestRequest request, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof RegistryException rejection) {
             return rejection;
         }

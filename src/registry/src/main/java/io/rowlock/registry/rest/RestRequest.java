@@ -1,44 +1,41 @@
 package io.rowlock.registry.rest;
 
 import io.vertx.core.buffer.Buffer;
-import java.util.function.UnaryOperator;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP request to the registry.
+ * An immutable copy of a routed request, for the registry's threads.
  *
  * @param path below the registry's URL, still percent-encoded
  * @param query still percent-encoded
- * @param rejectsNewFields see {@link #rejectsNewFields(UnaryOperator)}
+ * @param rejectsNewFields whether the sender may be Confluent's Java client up to version 6.0, which fails on a field that it does not
+ *     know. It has the JDK's user agent, and lacks the header with which the clients that need GUIDs identify themselves
  */
-public record RestRequest(
+record RestRequest(
         String method,
         String path,
-        @Nullable String query,
+        Map<String, String> variables,
+        String query,
         @Nullable String contentType,
-        @Nullable String accept,
         Buffer body,
         boolean rejectsNewFields) {
 
-    /** A request of a client that ignores the fields that it does not know. */
-    public RestRequest(
-            String method,
-            String path,
-            @Nullable String query,
-            @Nullable String contentType,
-            @Nullable String accept,
-            Buffer body) {
-        this(method, path, query, contentType, accept, body, false);
-    }
-
-    /**
-     * Whether the sender may be Confluent's Java client up to version 6.0, which fails on a field that it does not know. It has the JDK's
-     * user agent, and lacks the header with which the clients that need GUIDs identify themselves.
-     *
-     * @param header returns a header's value, or null
-     */
-    public static boolean rejectsNewFields(UnaryOperator<@Nullable String> header) {
-        return String.valueOf(header.apply("User-Agent")).startsWith("Java/")
-                && header.apply("Confluent-Accept-Unknown-Properties") == null;
+    static RestRequest of(RoutingContext context) {
+        HttpServerRequest http = context.request();
+        Buffer body = context.body().buffer();
+        return new RestRequest(
+                http.method().name(),
+                context.normalizedPath().substring(RestApi.PATH.length()),
+                Map.copyOf(context.pathParams()),
+                Objects.requireNonNullElse(http.query(), ""),
+                http.getHeader(HttpHeaders.CONTENT_TYPE),
+                body == null ? Buffer.buffer() : body,
+                String.valueOf(http.getHeader(HttpHeaders.USER_AGENT)).startsWith("Java/")
+                        && http.getHeader("Confluent-Accept-Unknown-Properties") == null);
     }
 }

@@ -1,17 +1,17 @@
 package io.rowlock.registry.rest;
 
-import io.rowlock.registry.rules.Deadline;
-import io.rowlock.registry.rules.RegistryAccess;
 import io.rowlock.registry.rules.RegistryError;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiConsumer;
 
-/** The table of routes. A pattern's segment that starts with a colon is a variable. */
+/** Adds the registry's routes to a Vert.x router. */
 final class Routes {
 
     /** Returns the response's body: a string is sent as it is, and any other value as JSON. */
@@ -19,57 +19,38 @@ final class Routes {
         CompletionStage<?> handle(Call call);
     }
 
-    private record Route(String method, List<String> pattern, Handler handler) {
+    private final Router router;
+    private final BiConsumer<RoutingContext, Handler> serve;
+    private final Map<String, List<String>> methodsByPattern = new LinkedHashMap<>();
 
-        @Nullable
-        Map<String, String> match(List<String> segments) {
-            if (segments.size() != pattern.size()) {
-                return null;
-            }
-            Map<String, String> variables = new HashMap<>();
-            for (int i = 0; i < pattern.size(); i++) {
-                if (pattern.get(i).startsWith(":")) {
-                    variables.put(pattern.get(i).substring(1), segments.get(i));
-                } else if (!pattern.get(i).equals(segments.get(i))) {
-                    return null;
-                }
-            }
-            return variables;
-        }
+    Routes(Router router, BiConsumer<RoutingContext, Handler> serve) {
+        this.router = router;
+        this.serve = serve;
     }
-
-    private final List<Route> routes = new ArrayList<>();
 
     void add(String method, String pattern, Handler handler) {
-        routes.add(new Route(method, segments(pattern), handler));
+        router.route(HttpMethod.valueOf(method), pattern)
+                .handler(context -> serve.accept(context, call -> {
+                    call.rejectUnsupportedParameters();
+                    return handler.handle(call);
+                }));
+        methodsByPattern.computeIfAbsent(pattern, any -> new ArrayList<>()).add(method);
     }
 
-    CompletionStage<?> dispatch(RestRequest request, RegistryAccess access, Deadline deadline) {
-        List<String> segments = segments(request.path());
-        List<String> methods = new ArrayList<>();
-        for (Route route : routes) {
-            Map<String, String> variables = route.match(segments);
-            if (variables != null && route.method().equals(request.method())) {
-                return route.handler().handle(new Call(request, access, deadline, variables));
-            } else if (variables != null) {
-                methods.add(route.method());
-            }
-        }
-        if (!methods.isEmpty()) {
-            throw RegistryError.METHOD_NOT_ALLOWED.exception(
-                    request.path() + " does not support " + request.method() + ". Use one of " + methods + ".");
-        }
+    /** Rejects all other requests with Confluent's form of an error. Call it last. */
+    void rejectOthers() {
+        methodsByPattern.forEach((pattern, methods) -> router.route(pattern)
+                .handler(context -> serve.accept(context, call -> {
+                    throw RegistryError.METHOD_NOT_ALLOWED.exception(
+                            call.request().path() + " does not support "
+                                    + call.request().method() + ". Use one of " + methods + ".");
+                })));
         // Serializers probe for associations, and continue after a 404.
-        throw RegistryError.NO_SUCH_ROUTE.exception(
-                "The registry has no resource " + request.path()
-                        + ". Contexts, metadata, tags, rule sets, associations, exporters and encryption keys are not supported.");
-    }
-
-    /** A plus sign in a path is not a space. */
-    private static List<String> segments(String path) {
-        return Arrays.stream(path.split("/"))
-                .filter(segment -> !segment.isEmpty())
-                .map(segment -> Call.decode(segment.replace("+", "%2B")))
-                .toList();
+        router.route()
+                .handler(context -> serve.accept(context, call -> {
+                    throw RegistryError.NO_SUCH_ROUTE.exception(
+                            "The registry has no resource " + call.request().path()
+                                    + ". Contexts, metadata, tags, rule sets, associations, exporters and encryption keys are not supported.");
+                }));
     }
 }

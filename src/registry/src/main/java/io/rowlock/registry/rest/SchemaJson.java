@@ -1,8 +1,8 @@
 package io.rowlock.registry.rest;
 
-import io.rowlock.registry.rules.Limits;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.rules.RegistryLimits;
 import io.rowlock.registry.rules.SchemaParser;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SchemaDefinition;
@@ -36,9 +36,9 @@ final class SchemaJson {
                 .filter(schema -> !schema.isBlank())
                 .orElseThrow(() -> RegistryError.INVALID_SCHEMA.exception("The field 'schema' is missing or empty."));
         JsonArray array = body.get("references", JsonArray.class, "an array").orElseGet(JsonArray::new);
-        if (array.size() > Limits.REFERENCES) {
-            throw RegistryError.INVALID_SCHEMA.exception(
-                    "The schema has " + array.size() + " references, and the limit is " + Limits.REFERENCES + ".");
+        if (array.size() > RegistryLimits.REFERENCES) {
+            throw RegistryError.INVALID_SCHEMA.exception("The schema has " + array.size()
+                    + " references, and the limit is " + RegistryLimits.REFERENCES + ".");
         }
         List<SchemaReference> references =
                 array.stream().map(SchemaJson::reference).toList();
@@ -56,9 +56,9 @@ final class SchemaJson {
         Body body = new Body(element instanceof JsonObject json ? json : new JsonObject());
         Supplier<RegistryException> invalid =
                 () -> RegistryError.INVALID_SCHEMA.exception("Each reference needs a version,"
-                        + " and a name and a subject of 1 to " + Limits.SUBJECT_CHARS + " characters.");
+                        + " and a name and a subject of 1 to " + RegistryLimits.SUBJECT_CHARS + " characters.");
         return new SchemaReference(
-                body.text("name").filter(Limits::isName).orElseThrow(invalid),
+                body.text("name").filter(RegistryLimits::isName).orElseThrow(invalid),
                 Call.subject(body.text("subject").orElseThrow(invalid)),
                 body.number("version").orElseThrow(invalid));
     }

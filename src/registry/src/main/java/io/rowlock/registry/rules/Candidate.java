@@ -1,6 +1,6 @@
 package io.rowlock.registry.rules;
 
-import io.rowlock.registry.rules.Queries.Filter;
+import io.rowlock.registry.rules.RegistryQueries.Filter;
 import io.rowlock.registry.store.CompatibilityLevel;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SchemaDefinition;
@@ -38,13 +38,13 @@ final class Candidate {
 
     /** @param targets the versions that a reference may name */
     Candidate(
-            Queries queries,
+            RegistryQueries queries,
             SchemaParser parser,
             Deadline deadline,
             SchemaDefinition submitted,
             Normalization normalization,
             Filter targets) {
-        Limits.requireStorable(submitted);
+        RegistryLimits.requireStorable(submitted);
         this.image = queries.image();
         this.parser = parser;
         this.deadline = deadline;
@@ -61,7 +61,7 @@ final class Candidate {
             ParsedSchema schema = parser.parse(image, sent, normalizedByClient);
             SchemaDefinition stored = new SchemaDefinition(
                     sent.type(), normalize ? schema.normalized() : schema.canonical(), ordered(sent.references()));
-            Limits.requireStorable(stored);
+            RegistryLimits.requireStorable(stored);
             this.definition = stored;
             this.parsed = schema;
         } catch (RegistryException | InvalidSchemaException e) {
@@ -102,9 +102,9 @@ final class Candidate {
     }
 
     /** A reference makes its target readable, so the sender must be able to read it already. */
-    private static SchemaReference resolve(Queries queries, SchemaReference reference, Filter targets) {
+    private static SchemaReference resolve(RegistryQueries queries, SchemaReference reference, Filter targets) {
         try {
-            Filter filter = reference.version() == Queries.LATEST ? Filter.LIVE : targets;
+            Filter filter = reference.version() == RegistryQueries.LATEST ? Filter.LIVE : targets;
             VersionEntry target = queries.version(reference.subject(), reference.version(), filter);
             return new SchemaReference(reference.name(), target.subject(), target.version());
         } catch (RegistryException e) {

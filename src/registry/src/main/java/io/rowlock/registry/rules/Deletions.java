@@ -1,7 +1,7 @@
 package io.rowlock.registry.rules;
 
-import io.rowlock.registry.rules.Queries.Filter;
 import io.rowlock.registry.rules.RegistryAccess.Right;
+import io.rowlock.registry.rules.RegistryQueries.Filter;
 import io.rowlock.registry.store.RegistryEntry;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SettingsEntry;
@@ -19,7 +19,7 @@ public final class Deletions {
     private Deletions() {}
 
     /** Deletes all versions and the subject's own settings. Returns the version numbers. */
-    public static Decision<List<Integer>> deleteSubject(Queries queries, String subject, boolean permanent) {
+    public static Decision<List<Integer>> deleteSubject(RegistryQueries queries, String subject, boolean permanent) {
         RegistryImage image = requireDeletable(queries, subject);
         List<VersionEntry> all = queries.existingVersions(subject, Filter.WITH_DELETED);
         List<VersionEntry> live = image.liveVersions(subject);
@@ -40,9 +40,10 @@ public final class Deletions {
     }
 
     /** Returns the version number. */
-    public static Decision<Integer> deleteVersion(Queries queries, String subject, int number, boolean permanent) {
+    public static Decision<Integer> deleteVersion(
+            RegistryQueries queries, String subject, int number, boolean permanent) {
         RegistryImage image = requireDeletable(queries, subject);
-        Filter filter = number == Queries.LATEST && !permanent ? Filter.LIVE : Filter.WITH_DELETED;
+        Filter filter = number == RegistryQueries.LATEST && !permanent ? Filter.LIVE : Filter.WITH_DELETED;
         VersionEntry version = queries.existingVersion(subject, number, filter);
         if (permanent && version.isLive()) {
             throw RegistryError.VERSION_NOT_SOFT_DELETED.exception(
@@ -55,7 +56,7 @@ public final class Deletions {
         return new Decision<>(version.version(), delete(image, List.of(version), permanent));
     }
 
-    private static RegistryImage requireDeletable(Queries queries, String subject) {
+    private static RegistryImage requireDeletable(RegistryQueries queries, String subject) {
         queries.access().require(Right.DELETE, subject);
         Settings.requireWritable(queries.image(), subject);
         return queries.image();

@@ -1,8 +1,8 @@
 package io.rowlock.registry.rules;
 
 import io.rowlock.registry.rules.Candidate.Normalization;
-import io.rowlock.registry.rules.Queries.Filter;
 import io.rowlock.registry.rules.RegistryAccess.Right;
+import io.rowlock.registry.rules.RegistryQueries.Filter;
 import io.rowlock.registry.store.CompatibilityLevel;
 import io.rowlock.registry.store.Mode;
 import io.rowlock.registry.store.RegistryEntry;
@@ -31,7 +31,7 @@ public final class Registrations {
      */
     public record Registered(SchemaEntry schema, boolean recounts) {}
 
-    private final Queries queries;
+    private final RegistryQueries queries;
     private final RegistryImage image;
     private final SchemaParser parser;
     private final Deadline deadline;
@@ -40,7 +40,7 @@ public final class Registrations {
     private final Normalization normalization;
 
     public Registrations(
-            Queries queries,
+            RegistryQueries queries,
             SchemaParser parser,
             Deadline deadline,
             String subject,
@@ -84,7 +84,7 @@ public final class Registrations {
     /** Checks against one version. Any schema is compatible with the latest version of an empty subject. */
     public List<String> incompatibilitiesWith(int version) {
         queries.access().require(Right.READ, subject);
-        Stream<VersionEntry> versions = version == Queries.LATEST
+        Stream<VersionEntry> versions = version == RegistryQueries.LATEST
                 ? live().limit(1)
                 : Stream.of(queries.existingVersion(subject, version, Filter.LIVE));
         return candidate(Filter.LIVE).incompatibilities(Settings.level(image, subject), versions);
@@ -217,7 +217,7 @@ public final class Registrations {
             changes.add(schema);
         }
         changes.addAll(versions);
-        return new Decision<>(new Registered(schema, false), Limits.requireRoom(image, changes));
+        return new Decision<>(new Registered(schema, false), RegistryLimits.requireRoom(image, changes));
     }
 
     private int nextVersion() {

@@ -136,9 +136,9 @@ public final class SchemaParser {
             for (int id : referencedIds(image, definition, depth)) {
                 chars += Objects.requireNonNull(image.definition(id)).size();
                 elements += parse(id, depth + 1).elements();
-                if (elements > Limits.REFERENCED_ELEMENTS) {
+                if (elements > RegistryLimits.REFERENCED_ELEMENTS) {
                     throw RegistryError.INVALID_SCHEMA.exception("The references of a schema may have at most "
-                            + Limits.REFERENCED_ELEMENTS + " JSON values or Protobuf tokens together.");
+                            + RegistryLimits.REFERENCED_ELEMENTS + " JSON values or Protobuf tokens together.");
                 }
             }
             Map<String, ParsedSchema> references = new LinkedHashMap<>();
@@ -170,9 +170,11 @@ public final class SchemaParser {
                 chars += image.definition(target).size();
                 open.addAll(image.definition(target).references());
             }
-            if (Math.max(visited.size(), depth) > Limits.REFERENCES || chars > 2L * Limits.SCHEMA_CHARS) {
-                throw RegistryError.INVALID_SCHEMA.exception("A schema may refer to at most " + Limits.REFERENCES
-                        + " others with " + 2L * Limits.SCHEMA_CHARS + " characters, directly or indirectly.");
+            if (Math.max(visited.size(), depth) > RegistryLimits.REFERENCES
+                    || chars > 2L * RegistryLimits.SCHEMA_CHARS) {
+                throw RegistryError.INVALID_SCHEMA.exception(
+                        "A schema may refer to at most " + RegistryLimits.REFERENCES + " others with "
+                                + 2L * RegistryLimits.SCHEMA_CHARS + " characters, directly or indirectly.");
             }
         }
         return visited;

@@ -118,6 +118,6 @@ public record Settings(RegistryImage image, RegistryAccess access, String subjec
     private Decision<SettingsEntry> change(SettingsEntry next) {
         return next.equals(own())
                 ? Decision.unchanged(next)
-                : new Decision<>(next, Limits.requireRoom(image, List.of(next)));
+                : new Decision<>(next, RegistryLimits.requireRoom(image, List.of(next)));
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.registry.store;
 
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ public final class LocalRegistryStore implements RegistryStore {
 
     private final @Nullable RegistryFile file;
     private RegistryImage image;
+    private boolean closed;
     private Head head;
 
     /** @param file null for a store that ends with the process */
@@ -26,6 +28,9 @@ public final class LocalRegistryStore implements RegistryStore {
 
     @Override
     public synchronized boolean commit(Head expected, Head next, List<RegistryEntry> entries) {
+        if (closed) {
+            throw new StoreUnavailableException("The registry has stopped.", new ClosedChannelException());
+        }
         if (!head.equals(expected)) {
             return false;
         }
@@ -40,5 +45,10 @@ public final class LocalRegistryStore implements RegistryStore {
         image = changed;
         head = next;
         return true;
+    }
+
+    /** Waits for the commit in progress, and rejects later ones, so that another process may use the file. */
+    public synchronized void close() {
+        closed = true;
     }
 }

@@ -24,7 +24,7 @@ import org.apache.avro.io.DecoderFactory;
 final class AvroDecoder {
 
     /** Printing takes quadratic time, so longer decimals are shown as bytes. */
-    private static final int DECIMAL_BYTES_MAX = 128;
+    static final int DECIMAL_BYTES_MAX = 128;
 
     private final ByteArrayInputStream bytes;
     private final BinaryDecoder input;

@@ -178,4 +178,9 @@ public final class AvroSchema extends AbstractSchema {
     protected void decode(byte[] payload, JsonGenerator json) throws IOException {
         AvroDecoder.decode(schema, payload, json);
     }
+
+    @Override
+    protected byte[] encode(Input input, Budget budget) throws IOException {
+        return AvroEncoder.encode(schema, input.value(), budget);
+    }
 }

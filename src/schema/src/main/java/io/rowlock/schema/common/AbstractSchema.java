@@ -1,14 +1,19 @@
 package io.rowlock.schema.common;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.schema.InvalidSchemaException;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.Schemas;
+import io.rowlock.schema.UnencodableRecordException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the limits to the operations of a format. */
 public abstract class AbstractSchema implements ParsedSchema {
@@ -35,6 +40,13 @@ public abstract class AbstractSchema implements ParsedSchema {
     protected abstract Stream<String> compare(ParsedSchema writer, Budget budget);
 
     protected abstract void decode(byte[] payload, JsonGenerator json) throws IOException;
+
+    /** A record to encode: its JSON as text and as a tree, and the Protobuf message type that the caller chose. */
+    public record Input(
+            String text, JsonNode value, @Nullable String message) {}
+
+    /** @throws Mismatch if the value does not match the schema */
+    protected abstract byte[] encode(Input input, Budget budget) throws IOException;
 
     @Override
     public final SchemaType type() {
@@ -78,6 +90,35 @@ public abstract class AbstractSchema implements ParsedSchema {
         byte[] bytes = new byte[payload.remaining()];
         payload.duplicate().get(bytes);
         return JsonOutput.write(type, bytes.length, json -> decode(bytes, json));
+    }
+
+    @Override
+    public final byte[] fromJson(String json, @Nullable String message) throws UnencodableRecordException {
+        String text = json.startsWith("\uFEFF") ? json.substring(1) : json;
+        try {
+            if (message != null && type != SchemaType.PROTOBUF) {
+                throw FieldPath.ROOT.mismatch("only a Protobuf schema has message types, such as " + message);
+            }
+            byte[] payload = encode(new Input(text, JsonInput.read(text), message), new Budget());
+            Limits.checkEncodedSize(payload.length);
+            return payload;
+        } catch (Mismatch | InvalidSchemaException e) {
+            throw unencodable(String.valueOf(e.getMessage()), e);
+        } catch (Budget.Exhausted | StackOverflowError e) {
+            throw unencodable(
+                    "checking it takes more than %s steps or %s levels"
+                            .formatted(Limits.CHECK_STEPS, Limits.CHECK_DEPTH),
+                    e);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Writing to memory cannot fail", e);
+        }
+    }
+
+    private UnencodableRecordException unencodable(String reason, Throwable cause) {
+        return new UnencodableRecordException(
+                Limits.abbreviate(
+                        "The record cannot be encoded as " + type + ": " + reason + (reason.endsWith(".") ? "" : ".")),
+                cause);
     }
 
     @Override

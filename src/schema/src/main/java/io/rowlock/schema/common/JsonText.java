@@ -24,9 +24,6 @@ import java.util.function.UnaryOperator;
 /** Reads and sorts schemas that are written in JSON. */
 public final class JsonText {
 
-    /** Arithmetic on a number such as 1e999999999 would take hours. */
-    private static final int EXPONENT_MAX = 1_000;
-
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
                     .streamReadConstraints(StreamReadConstraints.builder()
@@ -80,8 +77,8 @@ public final class JsonText {
     }
 
     private static void checkExponents(JsonNode json) {
-        if (json.isBigDecimal() && Math.abs((long) json.decimalValue().scale()) > EXPONENT_MAX) {
-            throw new NumberFormatException("The exponent of " + json + " exceeds " + EXPONENT_MAX + ".");
+        if (json.isBigDecimal() && Math.abs((long) json.decimalValue().scale()) > Limits.EXPONENT) {
+            throw new NumberFormatException("The exponent of " + json + " exceeds " + Limits.EXPONENT + ".");
         }
         json.forEach(JsonText::checkExponents);
     }

@@ -1,6 +1,8 @@
 package io.rowlock.schema.common;
 
 import io.rowlock.schema.InvalidSchemaException;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The limits of docs/reference/schema-compatibility.md. Lengths are in characters. */
 public final class Limits {
@@ -13,7 +15,7 @@ public final class Limits {
     /** Applies to Avro's named types, and to Protobuf's definitions in braces. */
     public static final int TYPES = 5_000;
 
-    /** Applies to the values of a schema in JSON, the tokens of .proto text, and the fields of a descriptor. */
+    /** Applies to the values of a schema or a record in JSON, the tokens of .proto text, and the fields of a descriptor. */
     public static final int ELEMENTS = 200_000;
 
     /** The memory that the decoder of a Protobuf record may hold besides the record and its JSON text. */
@@ -24,7 +26,15 @@ public final class Limits {
     public static final int MESSAGES = 20;
     public static final int MESSAGE_LENGTH = 1_000;
 
-    private static final int DECODED_LENGTH = 16 << 20;
+    /** Applies to a record's JSON text, and to the bytes that the text is encoded to. */
+    static final int RECORD_LENGTH = 16 << 20;
+
+    public static final int NUMBER_LENGTH = 1_000;
+    /** Arithmetic on a number such as 1e999999999 would take hours. */
+    static final int EXPONENT = 1_000;
+
+    private static final int EXCERPT_LENGTH = 60;
+    private static final int CHOICES_SHOWN = 12;
     private static final int DECODED_BASE_LENGTH = 4 << 10;
     private static final int DECODED_LENGTH_PER_BYTE = 100;
 
@@ -32,7 +42,7 @@ public final class Limits {
 
     /** The longest JSON text of a record. Avro's nulls and empty records take no bytes, so a tiny record can claim millions. */
     static int decodedLength(int payloadBytes) {
-        return (int) Math.min(DECODED_LENGTH, DECODED_BASE_LENGTH + (long) DECODED_LENGTH_PER_BYTE * payloadBytes);
+        return (int) Math.min(RECORD_LENGTH, DECODED_BASE_LENGTH + (long) DECODED_LENGTH_PER_BYTE * payloadBytes);
     }
 
     public static void checkSchemaLength(int length) {
@@ -74,5 +84,29 @@ public final class Limits {
         return message.length() <= MESSAGE_LENGTH
                 ? message
                 : message.substring(0, half - 3) + "..." + message.substring(message.length() - half);
+    }
+
+    /** Shortens a name or a value that a message quotes. */
+    public static String excerpt(String text) {
+        return text.length() <= EXCERPT_LENGTH ? text : text.substring(0, EXCERPT_LENGTH) + "...";
+    }
+
+    /** Lists the first choices for a message. */
+    public static String oneOf(Stream<String> choices) {
+        List<String> shown =
+                choices.limit(CHOICES_SHOWN + 1L).map(Limits::excerpt).toList();
+        if (shown.size() <= 1) {
+            return shown.isEmpty() ? "none" : shown.get(0);
+        }
+        return "one of "
+                + (shown.size() > CHOICES_SHOWN
+                        ? String.join(", ", shown.subList(0, CHOICES_SHOWN)) + " and others"
+                        : String.join(", ", shown));
+    }
+
+    public static void checkEncodedSize(int bytes) {
+        if (bytes > RECORD_LENGTH) {
+            throw FieldPath.ROOT.mismatch("it takes more than " + RECORD_LENGTH + " bytes");
+        }
     }
 }

@@ -114,11 +114,15 @@ record Assertions(
     private static Map<String, Kind> normalize(Iterable<JsonNode> values) {
         Map<String, Kind> normalized = new LinkedHashMap<>();
         for (JsonNode value : values) {
-            JsonNode sorted =
-                    JsonText.sorted(value, scalar -> scalar.isNumber() ? DecimalNode.valueOf(number(scalar)) : scalar);
-            normalized.put(sorted.toString(), Kind.ofValue(value));
+            normalized.put(normalized(value), Kind.ofValue(value));
         }
         return normalized;
+    }
+
+    /** Returns equal texts for values that JSON Schema considers equal. */
+    static String normalized(JsonNode value) {
+        return JsonText.sorted(value, scalar -> scalar.isNumber() ? DecimalNode.valueOf(number(scalar)) : scalar)
+                .toString();
     }
 
     private static Map<String, BigDecimal> numbers(JsonNode schema, Draft draft) {

@@ -11,6 +11,7 @@ import io.rowlock.schema.common.Budget;
 import io.rowlock.schema.common.JsonText;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,7 +32,7 @@ public final class JsonSchema extends AbstractSchema {
         this.document = document;
     }
 
-    /** Checks the keywords of a parsed JSON schema. Only a comparison depends on them. */
+    /** Checks the keywords of a parsed JSON schema. Only comparing and encoding depend on them. */
     public static void validate(ParsedSchema schema) {
         ((JsonSchema) schema).graph();
     }
@@ -72,7 +73,7 @@ public final class JsonSchema extends AbstractSchema {
         return new Inclusion(budget).check(written.root(), read.root()).stream().map(Problem::message);
     }
 
-    /** Checks only that the record is JSON. Numbers retain their digits. */
+    /** Checks only that the record is JSON. Numbers keep their digits. */
     @Override
     protected void decode(byte[] payload, JsonGenerator json) throws IOException {
         try (JsonParser parser = RECORDS.createParser(payload)) {
@@ -90,5 +91,11 @@ public final class JsonSchema extends AbstractSchema {
                 throw new IOException("More text follows its first value.");
             }
         }
+    }
+
+    @Override
+    protected byte[] encode(Input input, Budget budget) {
+        Validator.validate(graph(), input.value(), budget);
+        return input.text().strip().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Matches property names against the patterns of {@code patternProperties}, in linear time. */
+/** Matches property names and strings against the patterns of a schema, in linear time. */
 final class PropertyPatterns {
     private static final int STATES_PER_STEP = 100;
 

@@ -2,13 +2,18 @@ package io.rowlock.schema.protobuf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
+import io.rowlock.schema.common.FieldPath;
 import io.rowlock.schema.common.Limits;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -34,6 +39,49 @@ record IndexedMessage(Descriptor type, ByteString bytes) {
             }
             throw e;
         }
+    }
+
+    /** Finds a type by its name, with or without the package. Null stands for the first type. */
+    static Descriptor typeNamed(ProtoFile file, @Nullable String name) {
+        List<Descriptor> types = topLevelTypes(file.descriptor()).stream()
+                .flatMap(ProtoFile::withNested)
+                .filter(type -> !ProtoFile.isEntry(type))
+                .toList();
+        return types.stream()
+                .filter(type -> name == null
+                        || type.getFullName().equals(name)
+                        || type.getFullName().equals(type.getFile().getPackage() + "." + name))
+                .findFirst()
+                .orElseThrow(() -> FieldPath.ROOT.mismatch(
+                        types.isEmpty()
+                                ? "the schema has no message type"
+                                : "the schema has no message type " + name + ". Use "
+                                        + Limits.oneOf(types.stream().map(Descriptor::getFullName))));
+    }
+
+    /** Returns the indexes, followed by the message. */
+    byte[] write(ProtoFile file) throws IOException {
+        Deque<Integer> indexes = new ArrayDeque<>();
+        for (Descriptor step = type; step != null; step = step.getContainingType()) {
+            Descriptor outer = step.getContainingType();
+            indexes.push(
+                    outer == null
+                            ? step.getIndex()
+                            : outer.getNestedTypes().stream()
+                                    .filter(file::counts)
+                                    .toList()
+                                    .indexOf(step));
+        }
+        List<Integer> path = List.copyOf(indexes).equals(List.of(0)) ? List.of() : List.copyOf(indexes);
+        ByteArrayOutputStream payload = new ByteArrayOutputStream();
+        CodedOutputStream output = CodedOutputStream.newInstance(payload);
+        output.writeSInt32NoTag(path.size());
+        for (int index : path) {
+            output.writeSInt32NoTag(index);
+        }
+        output.writeRawBytes(bytes);
+        output.flush();
+        return payload.toByteArray();
     }
 
     /** A file that only passes on one public import stands for that file, as in Confluent's Java client. */

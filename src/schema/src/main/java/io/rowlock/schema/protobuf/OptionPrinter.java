@@ -30,7 +30,7 @@ final class OptionPrinter {
         List<String> printed = new ArrayList<>();
         if (options.getSerializedSize() > 0) {
             forEachValue(withCustomOptions(options), (field, value) -> printed.add(option(field, value)));
-            // The sort is stable, so the values of a repeated option retain their order.
+            // The sort is stable, so the values of a repeated option keep their order.
             printed.sort(Comparator.comparing(option -> option.substring(0, option.indexOf(" = "))));
         }
         return printed;

@@ -53,7 +53,7 @@ record ProtoFile(FileDescriptor descriptor, Set<String> uncounted, int elements)
         return descriptor.getMessageTypes().stream().flatMap(ProtoFile::withNested);
     }
 
-    private static Stream<Descriptor> withNested(Descriptor message) {
+    static Stream<Descriptor> withNested(Descriptor message) {
         return Stream.concat(
                 Stream.of(message), message.getNestedTypes().stream().flatMap(ProtoFile::withNested));
     }

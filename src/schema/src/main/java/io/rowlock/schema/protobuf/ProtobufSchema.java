@@ -7,6 +7,7 @@ import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.common.AbstractSchema;
 import io.rowlock.schema.common.Budget;
+import io.rowlock.schema.common.FieldPath;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,5 +79,12 @@ public final class ProtobufSchema extends AbstractSchema {
     protected void decode(byte[] payload, JsonGenerator json) throws IOException {
         IndexedMessage message = IndexedMessage.read(file, payload);
         new ProtobufDecoder(json).message(message.type(), message.bytes());
+    }
+
+    @Override
+    protected byte[] encode(Input input, Budget budget) throws IOException {
+        Descriptor type = IndexedMessage.typeNamed(file, input.message());
+        return new IndexedMessage(type, new ProtobufEncoder(budget).message(type, input.value(), FieldPath.ROOT))
+                .write(file);
     }
 }

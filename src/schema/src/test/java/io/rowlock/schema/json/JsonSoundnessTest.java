@@ -1,6 +1,7 @@
 package io.rowlock.schema.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -13,6 +14,7 @@ import com.networknt.schema.SpecVersion.VersionFlag;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.Schemas;
+import io.rowlock.schema.UnencodableRecordException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,27 @@ class JsonSoundnessTest {
             }
         }
         assertThat(compatible).isBetween(PAIRS / 10, PAIRS * 9 / 10);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"V7", "V2020"})
+    void theEncoderAcceptsTheSameSamplesAsTheValidator(Draft draft) {
+        this.draft = draft;
+        VersionFlag version = draft == Draft.V7 ? VersionFlag.V7 : VersionFlag.V202012;
+        JsonSchemaFactory validators = JsonSchemaFactory.getInstance(version);
+        List<JsonNode> samples =
+                Stream.generate(() -> value(2)).limit(40).distinct().toList();
+        for (int i = 0; i < PAIRS; i++) {
+            ObjectNode schema = schema(2).put("$schema", version.getId());
+            ParsedSchema parsed = parse(schema);
+            JsonSchema validator = validators.getSchema(schema);
+            for (JsonNode sample : samples) {
+                Throwable rejection = catchThrowable(() -> parsed.fromJson(sample.toString()));
+                assertThat(rejection == null ? null : rejection.getClass())
+                        .as("%s against %s", sample, schema)
+                        .isEqualTo(validator.validate(sample).isEmpty() ? null : UnencodableRecordException.class);
+            }
+        }
     }
 
     private static ParsedSchema parse(JsonNode schema) {

@@ -6,8 +6,8 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
-import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
 import java.util.function.Supplier;
 
 /** Registers the ACL APIs. They work before ACLs are enforced, so that an operator can prepare an open cluster. */
@@ -15,7 +15,7 @@ public final class AclApis {
 
     private AclApis() {}
 
-    public static void serve(
+    public static void register(
             ApiTable.Builder apis, Supplier<MetadataImage> image, MetadataStore store, MetadataUpdates updates) {
         apis.serve(
                 ApiKey.DESCRIBE_ACLS,

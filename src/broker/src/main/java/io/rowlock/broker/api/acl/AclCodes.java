@@ -2,10 +2,10 @@ package io.rowlock.broker.api.acl;
 
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclFilter;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.PatternType;
-import io.rowlock.broker.security.acl.Permission;
-import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.CreateAclsRequest.AclCreation;
 import io.rowlock.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.rowlock.protocol.message.DescribeAclsRequest;

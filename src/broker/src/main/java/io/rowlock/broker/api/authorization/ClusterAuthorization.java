@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.authorization;
 
 import static io.rowlock.broker.api.AuthorizationRule.cluster;
-import static io.rowlock.broker.api.authorization.Rules.map;
-import static io.rowlock.broker.security.acl.AclOperation.ALTER;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.map;
+import static io.rowlock.protocol.acl.AclOperation.ALTER;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.protocol.ErrorCode;

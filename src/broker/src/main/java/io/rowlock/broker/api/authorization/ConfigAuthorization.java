@@ -1,17 +1,17 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.checkCluster;
-import static io.rowlock.broker.api.authorization.Rules.checkGroup;
-import static io.rowlock.broker.api.authorization.Rules.checkTopic;
-import static io.rowlock.broker.api.authorization.Rules.perItem;
-import static io.rowlock.broker.security.acl.AclOperation.ALTER_CONFIGS;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE_CONFIGS;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkCluster;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkGroup;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkTopic;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.perItem;
+import static io.rowlock.protocol.acl.AclOperation.ALTER_CONFIGS;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE_CONFIGS;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.configs.ResourceTypes;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import io.rowlock.protocol.message.AlterConfigsResponse;
 import io.rowlock.protocol.message.DescribeConfigsRequest;

@@ -1,6 +1,6 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.whole;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.whole;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.protocol.message.ConsumerGroupDescribeRequest;

@@ -1,18 +1,18 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.both;
-import static io.rowlock.broker.api.authorization.Rules.checkGroup;
-import static io.rowlock.broker.api.authorization.Rules.map;
-import static io.rowlock.broker.api.authorization.Rules.perItem;
-import static io.rowlock.broker.api.authorization.Rules.redacting;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.both;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkGroup;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.map;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.perItem;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.redacting;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.metadata.AuthorizedOperations;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,24 +1,24 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.checkTopic;
-import static io.rowlock.broker.api.authorization.Rules.checkTransactionalId;
-import static io.rowlock.broker.api.authorization.Rules.map;
-import static io.rowlock.broker.api.authorization.Rules.perItem;
-import static io.rowlock.broker.api.authorization.Rules.whole;
-import static io.rowlock.broker.api.authorization.Rules.withTopicIds;
-import static io.rowlock.broker.security.acl.AclOperation.CLUSTER_ACTION;
-import static io.rowlock.broker.security.acl.AclOperation.DELETE;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
-import static io.rowlock.broker.security.acl.AclOperation.IDEMPOTENT_WRITE;
-import static io.rowlock.broker.security.acl.AclOperation.READ;
-import static io.rowlock.broker.security.acl.AclOperation.WRITE;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkTopic;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkTransactionalId;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.map;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.perItem;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.whole;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.withTopicIds;
+import static io.rowlock.protocol.acl.AclOperation.CLUSTER_ACTION;
+import static io.rowlock.protocol.acl.AclOperation.DELETE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
+import static io.rowlock.protocol.acl.AclOperation.IDEMPOTENT_WRITE;
+import static io.rowlock.protocol.acl.AclOperation.READ;
+import static io.rowlock.protocol.acl.AclOperation.WRITE;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.protocol.message.DeleteRecordsResponse;
 import io.rowlock.protocol.message.DeleteRecordsResponse.DeleteRecordsPartitionResult;

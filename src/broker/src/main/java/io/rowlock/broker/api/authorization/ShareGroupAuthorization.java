@@ -1,20 +1,20 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.both;
-import static io.rowlock.broker.api.authorization.Rules.checkGroup;
-import static io.rowlock.broker.api.authorization.Rules.checkTopic;
-import static io.rowlock.broker.api.authorization.Rules.map;
-import static io.rowlock.broker.api.authorization.Rules.perItem;
-import static io.rowlock.broker.api.authorization.Rules.redacting;
-import static io.rowlock.broker.api.authorization.Rules.whole;
-import static io.rowlock.broker.security.acl.AclOperation.DELETE;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
-import static io.rowlock.broker.security.acl.AclOperation.READ;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.both;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkGroup;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkTopic;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.map;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.perItem;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.redacting;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.whole;
+import static io.rowlock.protocol.acl.AclOperation.DELETE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
+import static io.rowlock.protocol.acl.AclOperation.READ;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.AlterShareGroupOffsetsRequest;
 import io.rowlock.protocol.message.AlterShareGroupOffsetsResponse;
 import io.rowlock.protocol.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffsetsResponsePartition;

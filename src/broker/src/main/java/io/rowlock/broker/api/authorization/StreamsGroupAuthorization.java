@@ -1,7 +1,7 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.map;
-import static io.rowlock.broker.api.authorization.Rules.whole;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.map;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.whole;
 
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.group.streams.StreamsHeartbeat;

@@ -1,23 +1,23 @@
 package io.rowlock.broker.api.authorization;
 
-import static io.rowlock.broker.api.authorization.Rules.both;
-import static io.rowlock.broker.api.authorization.Rules.checkTopic;
-import static io.rowlock.broker.api.authorization.Rules.isSet;
-import static io.rowlock.broker.api.authorization.Rules.perItem;
-import static io.rowlock.broker.api.authorization.Rules.redacting;
-import static io.rowlock.broker.api.authorization.Rules.topicName;
-import static io.rowlock.broker.security.acl.AclOperation.ALTER;
-import static io.rowlock.broker.security.acl.AclOperation.CREATE;
-import static io.rowlock.broker.security.acl.AclOperation.DELETE;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE;
-import static io.rowlock.broker.security.acl.AclOperation.DESCRIBE_CONFIGS;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.both;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.checkTopic;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.isSet;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.perItem;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.redacting;
+import static io.rowlock.broker.api.authorization.AuthorizationRules.topicName;
+import static io.rowlock.protocol.acl.AclOperation.ALTER;
+import static io.rowlock.protocol.acl.AclOperation.CREATE;
+import static io.rowlock.protocol.acl.AclOperation.DELETE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE;
+import static io.rowlock.protocol.acl.AclOperation.DESCRIBE_CONFIGS;
 
 import io.rowlock.broker.api.AuthorizationRule;
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
 import io.rowlock.protocol.message.CreatePartitionsResponse;
 import io.rowlock.protocol.message.CreatePartitionsResponse.CreatePartitionsTopicResult;

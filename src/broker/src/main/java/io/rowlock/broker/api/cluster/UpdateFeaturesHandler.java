@@ -3,7 +3,7 @@ package io.rowlock.broker.api.cluster;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.Deadline;
+import io.rowlock.broker.api.RequestTimeout;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -49,7 +49,7 @@ public final class UpdateFeaturesHandler implements ApiHandler<UpdateFeaturesReq
         boolean validateOnly = request.validateOnly();
         updates.respond(
                         context,
-                        Deadline.ofMillis(request.timeoutMs()),
+                        RequestTimeout.ofMillis(request.timeoutMs()),
                         store.updateEntries(entries -> FeatureRules.update(entries, wanted, validateOnly)),
                         rejection -> rejection
                                 .map(reason -> error(ErrorCode.INVALID_UPDATE_VERSION, reason))

@@ -1,11 +1,10 @@
 package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.api.configs.ConfigAlteration.Outcome;
-import io.rowlock.broker.api.topics.Deadline;
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.store.AlterConfigsResult;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision;
@@ -14,6 +13,7 @@ import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +21,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -117,7 +116,7 @@ public final class ConfigAlterer {
         if (count == 0) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return Deadline.limit(
+        return Stages.limit(
                 transaction.get().exceptionally(failure -> Collections.nCopies(count, failed(failure))),
                 scheduler,
                 TIMEOUT,
@@ -246,8 +245,7 @@ public final class ConfigAlterer {
 
     /** An unavailable store gives a retriable error. Any other failure is a bug, and is logged. */
     private static Outcome failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof MetadataUnavailableException) {
             return new Outcome(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
         }

@@ -2,11 +2,11 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
+import io.rowlock.broker.coordinator.store.group.GroupType;
 import io.rowlock.broker.group.DescribeGroupResult;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.model.GroupException;
-import io.rowlock.broker.group.store.EpochGroupSnapshot;
-import io.rowlock.broker.group.store.GroupType;
 import io.rowlock.protocol.ErrorCode;
 import java.util.LinkedHashSet;
 import java.util.List;

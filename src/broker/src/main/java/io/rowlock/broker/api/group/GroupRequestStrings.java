@@ -1,7 +1,7 @@
 package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.group.store.GroupWriteValidator;
+import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.protocol.ErrorCode;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +21,7 @@ public final class GroupRequestStrings {
 
     /** Returns INVALID_GROUP_ID if the id is empty or too long. */
     public static ErrorCode check(String groupId) {
-        return groupId.isEmpty() || !GroupWriteValidator.isValidGroupId(groupId)
+        return groupId.isEmpty() || !WriteValidator.isValidGroupId(groupId)
                 ? ErrorCode.INVALID_GROUP_ID
                 : ErrorCode.NONE;
     }

@@ -2,12 +2,12 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.coordinator.store.group.Bytes;
+import io.rowlock.broker.coordinator.store.group.JoinProtocol;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.classic.JoinCommand;
 import io.rowlock.broker.group.classic.JoinResult;
 import io.rowlock.broker.group.model.GroupEvent;
-import io.rowlock.broker.group.store.Bytes;
-import io.rowlock.broker.group.store.JoinProtocol;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.JoinGroupRequest;
 import io.rowlock.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;

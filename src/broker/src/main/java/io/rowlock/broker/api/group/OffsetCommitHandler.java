@@ -4,12 +4,12 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.coordinator.store.WriteValidator;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
-import io.rowlock.broker.group.store.GroupWriteValidator;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
@@ -94,7 +94,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
 
         OffsetCommitResponse response() {
             ErrorCode rejection =
-                    GroupWriteValidator.isValidGroupId(request.groupId()) ? ErrorCode.NONE : ErrorCode.INVALID_GROUP_ID;
+                    WriteValidator.isValidGroupId(request.groupId()) ? ErrorCode.NONE : ErrorCode.INVALID_GROUP_ID;
             MetadataImage now = image.get();
             List<OffsetCommitResponseTopic> topics =
                     new ArrayList<>(request.topics().size());

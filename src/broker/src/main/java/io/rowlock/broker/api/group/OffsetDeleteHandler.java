@@ -4,11 +4,11 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.coordinator.store.WriteValidator;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.offsets.OffsetDeleteResult;
 import io.rowlock.broker.group.offsets.TopicOffsetKeys;
-import io.rowlock.broker.group.store.GroupWriteValidator;
-import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetDeleteRequest;
 import io.rowlock.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
@@ -36,7 +36,7 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     @Override
     public void handle(RequestContext context, OffsetDeleteRequest request, Consumer<OffsetDeleteResponse> reply) {
         String groupId = request.groupId();
-        if (groupId.isEmpty() || !GroupWriteValidator.isValidGroupId(groupId)) {
+        if (groupId.isEmpty() || !WriteValidator.isValidGroupId(groupId)) {
             reply.accept(new OffsetDeleteResponse().setErrorCode(ErrorCode.INVALID_GROUP_ID.code()));
             return;
         }

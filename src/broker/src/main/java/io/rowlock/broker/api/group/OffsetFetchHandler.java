@@ -4,11 +4,11 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.FanOut;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.coordinator.store.WriteValidator;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetFetchResult;
-import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.GroupWriteValidator;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetFetchRequest;
 import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
@@ -77,7 +77,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest, 
             OffsetFetchRequestGroup requested,
             boolean requireStable,
             Consumer<OffsetFetchResponseGroup> callback) {
-        if (!GroupWriteValidator.isValidGroupId(requested.groupId())) {
+        if (!WriteValidator.isValidGroupId(requested.groupId())) {
             callback.accept(new OffsetFetchResponseGroup()
                     .setGroupId(requested.groupId())
                     .setErrorCode(ErrorCode.INVALID_GROUP_ID.code()));

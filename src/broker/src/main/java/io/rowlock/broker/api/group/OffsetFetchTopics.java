@@ -2,8 +2,8 @@ package io.rowlock.broker.api.group;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.group.store.CommittedOffset;
-import io.rowlock.broker.group.store.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;

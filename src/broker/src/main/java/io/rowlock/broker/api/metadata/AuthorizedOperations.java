@@ -1,8 +1,8 @@
 package io.rowlock.broker.api.metadata;
 
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 
 /** The values of the authorized-operations fields of responses. */
 public final class AuthorizedOperations {

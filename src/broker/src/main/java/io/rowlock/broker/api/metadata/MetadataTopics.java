@@ -2,14 +2,14 @@ package io.rowlock.broker.api.metadata;
 
 import io.rowlock.broker.api.metadata.ListenerView.PartitionState;
 import io.rowlock.broker.api.metadata.ListenerView.VersionRules;
-import io.rowlock.broker.api.topics.TopicNames;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.security.acl.Access;
-import io.rowlock.broker.security.acl.AclOperation;
-import io.rowlock.broker.security.acl.ResourceType;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;

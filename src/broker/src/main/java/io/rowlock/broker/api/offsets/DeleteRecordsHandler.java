@@ -2,7 +2,7 @@ package io.rowlock.broker.api.offsets;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.TopicNames;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.partition.DeleteRecordsOutcome;
 import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.Partition;

@@ -3,7 +3,7 @@ package io.rowlock.broker.api.produce;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.TopicNames;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.partition.AppendOutcome;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionAppend;

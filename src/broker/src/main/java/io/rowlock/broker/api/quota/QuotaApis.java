@@ -6,8 +6,8 @@ import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
-import io.rowlock.broker.security.acl.AclOperation;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
 import java.util.function.Supplier;
 
 /** Registers the APIs that manage quotas. */

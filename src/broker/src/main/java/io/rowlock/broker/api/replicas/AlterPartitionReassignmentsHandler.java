@@ -2,17 +2,17 @@ package io.rowlock.broker.api.replicas;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.Deadline;
+import io.rowlock.broker.api.RequestTimeout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsResponse;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -54,11 +54,11 @@ public final class AlterPartitionReassignmentsHandler
         CompletionStage<List<ReassignableTopicResponse>> done = store.reassign(plan.reassignments())
                 .thenCompose(
                         result -> served.apply(result.version()).thenApply(known -> plan.results(result.outcomes())));
-        Deadline.limit(
+        Stages.limit(
                         done.handle((topics, failure) ->
                                 failure == null ? response(anyFactor, topics) : failed(anyFactor, plan, failure)),
                         context.scheduler(),
-                        Deadline.ofMillis(request.timeoutMs()),
+                        RequestTimeout.ofMillis(request.timeoutMs()),
                         () -> response(
                                 anyFactor,
                                 plan.failed(
@@ -70,8 +70,7 @@ public final class AlterPartitionReassignmentsHandler
 
     private static AlterPartitionReassignmentsResponse failed(
             boolean anyFactor, ReassignmentPlan plan, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof MetadataUnavailableException) {
             // Kafka's clients retry on NOT_CONTROLLER.
             String message = "The metadata store is unavailable. Try again.";

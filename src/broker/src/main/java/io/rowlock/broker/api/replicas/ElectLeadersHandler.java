@@ -2,12 +2,13 @@ package io.rowlock.broker.api.replicas;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.api.topics.Deadline;
+import io.rowlock.broker.api.RequestTimeout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ElectLeadersRequest;
 import io.rowlock.protocol.message.ElectLeadersRequest.TopicPartitions;
@@ -17,7 +18,6 @@ import io.rowlock.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +60,12 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
             reply.accept(plan.response(Map.of()));
             return;
         }
-        Deadline.limit(
+        Stages.limit(
                         store.elect(type, plan.partitionsToElect())
                                 .handle((outcomes, failure) ->
                                         failure == null ? plan.response(outcomes) : failed(failure, requested)),
                         context.scheduler(),
-                        Deadline.ofMillis(request.timeoutMs()),
+                        RequestTimeout.ofMillis(request.timeoutMs()),
                         () -> failed(
                                 ErrorCode.REQUEST_TIMED_OUT,
                                 "The request timed out after " + request.timeoutMs() + " ms. It may still complete.",
@@ -74,8 +74,7 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
     }
 
     private static ElectLeadersResponse failed(Throwable failure, @Nullable List<TopicPartitions> requested) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof MetadataUnavailableException) {
             return failed(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.", requested);
         }

@@ -2,7 +2,9 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.RequestTimeout;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
 import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
@@ -58,12 +60,12 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
             reply.accept(response(requestedTopics.keySet(), rejections));
             return;
         }
-        Deadline.limit(
+        Stages.limit(
                         adder.add(decisions)
                                 .handle((rejected, failure) ->
                                         failure == null ? rejected : all(decisions, StoreErrors.toRejection(failure))),
                         context.scheduler(),
-                        Deadline.ofMillis(request.timeoutMs()),
+                        RequestTimeout.ofMillis(request.timeoutMs()),
                         () -> all(decisions, timedOut(request.timeoutMs())))
                 .thenAccept(rejected -> {
                     rejected.forEach(rejections::putIfAbsent);

@@ -2,15 +2,18 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.RequestTimeout;
 import io.rowlock.broker.api.topics.TopicCreator.Outcome;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -53,7 +56,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
 
     @Override
     public void handle(RequestContext context, CreateTopicsRequest request, Consumer<CreateTopicsResponse> reply) {
-        Duration limit = Deadline.ofMillis(request.timeoutMs());
+        Duration limit = RequestTimeout.ofMillis(request.timeoutMs());
         MetadataImage known = image.get();
         Map<String, TopicDecision> decisions = decide(request, known);
         if (decisions.values().stream().noneMatch(CreateTopicsHandler::lacksNodes)) {
@@ -62,7 +65,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         }
         long startNanos = clock.monotonicNanos();
         // Nodes may have just joined, and clients do not retry this error. So check again with the latest metadata.
-        Deadline.limit(
+        Stages.limit(
                         creator.newest(known)
                                 .handle((newest, failure) -> failure == null
                                         ? decide(request, newest)
@@ -108,7 +111,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             reply.accept(builder.validated());
             return;
         }
-        Deadline.limit(
+        Stages.limit(
                         creator.create(wanted)
                                 .handle((outcomes, failure) -> failure == null
                                         ? outcomes

@@ -2,9 +2,11 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.api.RequestTimeout;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
@@ -55,10 +57,10 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                 : deleter.delete(targets)
                         .handle((outcomes, failure) ->
                                 failure == null ? outcomes : all(targets, StoreErrors.toRejection(failure)));
-        Deadline.limit(
+        Stages.limit(
                         deleted,
                         context.scheduler(),
-                        Deadline.ofMillis(request.timeoutMs()),
+                        RequestTimeout.ofMillis(request.timeoutMs()),
                         () -> all(targets, timedOut(request.timeoutMs())))
                 .thenAccept(outcomes -> reply.accept(plan.response(outcomes)));
     }

@@ -3,6 +3,7 @@ package io.rowlock.broker.api.topics;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.placement.ReplicaPlacer;
 import io.rowlock.broker.config.ReassignmentConfigs;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;

@@ -2,8 +2,8 @@ package io.rowlock.broker.api.topics;
 
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
-import java.util.concurrent.CompletionException;
 
 /** Maps a failed metadata store call to the error for the client. */
 final class StoreErrors {
@@ -17,8 +17,7 @@ final class StoreErrors {
      * whole request. Any other failure is a bug, and is logged.
      */
     static Reject toRejection(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         if (cause instanceof MetadataUnavailableException) {
             return new Reject(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
         }

@@ -6,7 +6,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.group.store.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.transaction.TransactionCoordinator;
 import io.rowlock.protocol.message.DescribeTransactionsRequest;
 import io.rowlock.protocol.message.DescribeTransactionsResponse;

@@ -3,7 +3,7 @@ package io.rowlock.broker.api.transaction;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.RequestContext;
-import io.rowlock.broker.group.store.ProducerEpochs;
+import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
 import io.rowlock.broker.transaction.TransactionCommands;
 import io.rowlock.broker.transaction.TransactionResult;
 import io.rowlock.broker.transaction.state.TransactionCommand;

@@ -4,13 +4,13 @@ import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.coordinator.store.WriteValidator;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.model.MemberClaim;
 import io.rowlock.broker.group.offsets.OffsetCommitResult;
-import io.rowlock.broker.group.store.GroupWriteValidator;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
-import io.rowlock.broker.group.store.TransactionalOffsets;
 import io.rowlock.broker.transaction.TransactionService;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.TxnOffsetCommitRequest;
@@ -95,7 +95,7 @@ record TxnOffsetCommitHandler(
         TopicInfo topic = version >= TOPIC_ID_VERSION
                 ? image.get().topic(requested.topicId())
                 : image.get().topic(requested.name());
-        boolean validGroup = !groupId.isEmpty() && GroupWriteValidator.isValidGroupId(groupId);
+        boolean validGroup = !groupId.isEmpty() && WriteValidator.isValidGroupId(groupId);
         List<TxnOffsetCommitResponsePartition> results = new ArrayList<>();
         for (TxnOffsetCommitRequestPartition partition : requested.partitions()) {
             TxnOffsetCommitResponsePartition result =

@@ -11,6 +11,7 @@ import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.peer.PeerService;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.OutboxAppendRequest;
 import io.rowlock.protocol.message.OutboxAppendRequest.OutboxPartition;
@@ -70,7 +71,7 @@ public final class OutboxAppendService implements PeerService<OutboxAppendReques
                 request.partitions().stream().map(this::attempt).toList();
         CompletableFuture<Void> done =
                 CompletableFuture.allOf(attempts.stream().map(Attempt::result).toArray(CompletableFuture<?>[]::new));
-        return Timeouts.atMost(done, Duration.ofMillis(request.waitMs()), scheduler)
+        return Stages.atMost(done, Duration.ofMillis(request.waitMs()), scheduler)
                 .thenApply(any -> new OutboxAppendResponse()
                         .setResults(attempts.stream().map(this::collect).toList()));
     }

@@ -1,5 +1,8 @@
 package io.rowlock.broker.security.acl;
 
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
+
 /** The rights of one request's principal and host. Use it only on the event loop of the request's connection. */
 public interface Access {
 

@@ -1,6 +1,10 @@
 package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

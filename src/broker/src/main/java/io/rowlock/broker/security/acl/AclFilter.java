@@ -1,5 +1,9 @@
 package io.rowlock.broker.security.acl;
 
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**

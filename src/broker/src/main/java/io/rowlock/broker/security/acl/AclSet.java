@@ -2,6 +2,10 @@ package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -1,10 +1,11 @@
 package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.security.AuditLog;
-import io.rowlock.broker.security.AuthorizationMode;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;

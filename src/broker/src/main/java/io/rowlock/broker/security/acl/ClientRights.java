@@ -1,6 +1,10 @@
 package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.security.Principal;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
 import java.net.InetAddress;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -2,12 +2,14 @@ package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Retains one connection's rights until the ACLs or its principal change. Confined to the connection's event loop. */
+/** Keeps one connection's rights until the ACLs or its principal change. Confined to the connection's event loop. */
 public final class ConnectionAuthorizer {
 
     private final Authorizer authorizer;

@@ -10,6 +10,7 @@ import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.SaslAuthenticateRequest;
 import io.rowlock.protocol.message.SaslAuthenticateResponse;
@@ -17,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -96,8 +96,7 @@ public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authen
     }
 
     private PeerUnreachableException onFailure(String host, int port, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         String message = "authentication with " + host + ":" + port + " failed: " + cause.getMessage();
         if (cause instanceof PeerAuthenticationException) {
             authenticator.recordFailure(InetSocketAddress.createUnresolved(host, port), -1, message);

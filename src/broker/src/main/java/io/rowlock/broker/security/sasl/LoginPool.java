@@ -13,7 +13,7 @@ final class LoginPool {
 
     static final int MAX_WAITING = 512;
 
-    /** A waiting login retains its token, so a larger token counts as several logins. */
+    /** A waiting login keeps its token, so a larger token counts as several logins. */
     private static final int SLOT_BYTES = 8 << 10;
 
     private final Executor threads;

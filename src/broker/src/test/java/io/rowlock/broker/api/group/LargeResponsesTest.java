@@ -13,6 +13,11 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.group.Bytes;
+import io.rowlock.broker.coordinator.store.group.JoinProtocol;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.SingleNodeCluster;
@@ -20,11 +25,6 @@ import io.rowlock.broker.group.classic.JoinCommand;
 import io.rowlock.broker.group.classic.JoinResult;
 import io.rowlock.broker.group.classic.SyncCommand;
 import io.rowlock.broker.group.model.MemberClaim;
-import io.rowlock.broker.group.store.Bytes;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.JoinProtocol;
-import io.rowlock.broker.group.store.OffsetCommit;
-import io.rowlock.broker.group.store.OffsetKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeGroupsRequest;
 import io.rowlock.protocol.message.DescribeGroupsResponse.DescribedGroup;
@@ -62,7 +62,7 @@ class LargeResponsesTest {
     private final GroupCoordinator coordinator = new GroupCoordinator(
             1,
             CoordinatorSettings.of(() -> BrokerSettings.DEFAULTS),
-            new InMemoryGroupStore(store, time),
+            new InMemoryCoordinatorStore(store, time),
             List.of(owner),
             new GroupCoordinator.Ports(time, time, random, metadata::image, Runnable::run));
 

@@ -13,12 +13,12 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.slot.SlotGrant;
 import io.rowlock.broker.group.CoordinatorSettings;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.SingleNodeCluster;
-import io.rowlock.broker.group.store.CommittedOffsetQuery;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
-import io.rowlock.broker.group.store.SlotGrant;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteGroupsRequest;
 import io.rowlock.protocol.message.DeleteGroupsResponse;
@@ -57,7 +57,7 @@ class OffsetHandlersTest {
     private final ManualTime time = new ManualTime();
     private final FixedRandom random = new FixedRandom();
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(time, random);
-    private final InMemoryGroupStore groups = new InMemoryGroupStore(store, time);
+    private final InMemoryCoordinatorStore groups = new InMemoryCoordinatorStore(store, time);
     private final MetadataCache metadata = new MetadataCache(store, time, time, Duration.ofMillis(100));
     private final SimOwner owner = new SimOwner();
     private final GroupCoordinator coordinator = new GroupCoordinator(

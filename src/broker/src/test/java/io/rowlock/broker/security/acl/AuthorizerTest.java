@@ -1,13 +1,16 @@
 package io.rowlock.broker.security.acl;
 
-import static io.rowlock.broker.security.acl.AclOperation.READ;
-import static io.rowlock.broker.security.acl.ResourceType.TOPIC;
+import static io.rowlock.protocol.acl.AclOperation.READ;
+import static io.rowlock.protocol.acl.ResourceType.TOPIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.NetUtil;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.rowlock.broker.security.acl;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.security.AuditLog;
-import io.rowlock.broker.security.AuthorizationMode;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.testkit.wait.Wait;

@@ -1,8 +1,11 @@
 package io.rowlock.broker.security.sasl;
 
-import io.rowlock.broker.Broker;
 import io.rowlock.broker.RunningBroker;
 import io.rowlock.broker.api.configs.MapLogLevels;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -11,7 +14,7 @@ import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.group.store.InMemoryGroupStore;
+import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
@@ -85,7 +88,7 @@ public final class SaslBroker implements AutoCloseable {
         metadata = new MetadataCache(store, clock, scheduler, Duration.ofMillis(20));
         metadata.start();
         broker = RunningBroker.start(
-                new Broker.Config(
+                new BrokerConfig(
                         1,
                         Durability.ASYNC,
                         0,
@@ -95,21 +98,21 @@ public final class SaslBroker implements AutoCloseable {
                                 .map(user -> new InitialUser(user, password(user)))
                                 .toList(),
                         JournalConfig.OFF),
-                new Broker.Ports(clock, scheduler, random, new MapLogLevels()),
+                new BrokerPorts(clock, scheduler, random, new MapLogLevels()),
                 new RunningBroker.Dependencies(
                         vertx,
                         directory,
-                        new Broker.Stores(store, new InMemoryGroupStore(store, clock), store),
+                        new BrokerStores(store, new InMemoryCoordinatorStore(store, clock), store),
                         membership,
                         metadata),
                 List.of(),
                 List.of(
-                        new RunningBroker.Address(
+                        new ListenerAddress(
                                 "client",
                                 HOST,
                                 port,
                                 new ListenerSecurity(SecurityProtocol.SASL_PLAINTEXT, mechanisms)),
-                        new RunningBroker.Address("open", HOST, plaintextPort)));
+                        new ListenerAddress("open", HOST, plaintextPort)));
     }
 
     private static Map<String, String> withoutRestrictions(Map<String, String> settings) {

@@ -7,6 +7,7 @@ import static java.util.stream.Collectors.toList;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.admin.ErrorCheck;
 import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionTag;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** Fetches a group's committed offsets from its coordinator. Confined to the client's event loop. */
-final class CommittedOffsetFetcher {
+public final class CommittedOffsetFetcher {
 
     private final CoordinatorClient coordinator;
     private final ClientConfig config;
@@ -53,16 +54,17 @@ final class CommittedOffsetFetcher {
                 new OffsetFetchRequest().setGroups(List.of(group)).setRequireStable(true);
         return coordinator
                 .send(ClientApi.OFFSET_FETCH, request, OffsetFetchResponse.class, config.requestTimeout(), tag)
-                .thenApply(this::offsets);
+                .thenApply(response -> offsets(response, (subject, error, message) -> check(error)));
     }
 
-    private Map<TopicPartition, OffsetAndMetadata> offsets(OffsetFetchResponse response) {
+    /** Reads a response. Partitions without a committed offset are left out. */
+    public static Map<TopicPartition, OffsetAndMetadata> offsets(OffsetFetchResponse response, ErrorCheck errors) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (OffsetFetchResponseGroup group : response.groups()) {
-            check(group.errorCode());
+            errors.check("group " + group.groupId(), group.errorCode(), null);
             for (OffsetFetchResponseTopics topic : group.topics()) {
                 for (OffsetFetchResponsePartitions partition : topic.partitions()) {
-                    check(partition.errorCode());
+                    errors.check("group " + group.groupId(), partition.errorCode(), null);
                     if (partition.committedOffset() >= 0) {
                         String metadata = partition.metadata();
                         offsets.put(
@@ -78,8 +80,7 @@ final class CommittedOffsetFetcher {
         return offsets;
     }
 
-    private void check(short code) {
-        ErrorCode error = ErrorCode.forCode(code);
+    private void check(ErrorCode error) {
         if (error != ErrorCode.NONE && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
             throw coordinator.toException(error);
         }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * Commits offsets. One request is in flight at a time, and the commits that arrive meanwhile are merged into the next
  * one. A retry therefore never overwrites a later commit. Confined to the client's event loop.
  */
-final class OffsetCommitter {
+public final class OffsetCommitter {
 
     private static final Set<ErrorCode> IDENTITY_ERRORS = Set.of(
             ErrorCode.UNKNOWN_MEMBER_ID,
@@ -178,8 +178,16 @@ final class OffsetCommitter {
     private OffsetCommitRequest request(List<Commit> commits, Identity identity) {
         Map<TopicPartition, OffsetAndMetadata> latest = new HashMap<>();
         commits.forEach(commit -> latest.putAll(commit.offsets));
+        return request(coordinator.key(), latest)
+                .setGenerationIdOrMemberEpoch(identity.generation())
+                .setMemberId(identity.memberId())
+                .setGroupInstanceId(identity.instanceId());
+    }
+
+    /** Returns a request that names no member. */
+    public static OffsetCommitRequest request(String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
         Map<String, OffsetCommitRequestTopic> topics = new HashMap<>();
-        latest.forEach((id, offset) -> topics.computeIfAbsent(
+        offsets.forEach((id, offset) -> topics.computeIfAbsent(
                         id.topic(),
                         name -> new OffsetCommitRequestTopic().setName(name).setPartitions(new ArrayList<>()))
                 .partitions()
@@ -188,12 +196,7 @@ final class OffsetCommitter {
                         .setCommittedOffset(offset.offset())
                         .setCommittedLeaderEpoch(offset.leaderEpoch())
                         .setCommittedMetadata(offset.metadata())));
-        return new OffsetCommitRequest()
-                .setGroupId(coordinator.key())
-                .setGenerationIdOrMemberEpoch(identity.generation())
-                .setMemberId(identity.memberId())
-                .setGroupInstanceId(identity.instanceId())
-                .setTopics(List.copyOf(topics.values()));
+        return new OffsetCommitRequest().setGroupId(group).setTopics(List.copyOf(topics.values()));
     }
 
     private void handleResponse(List<Commit> sent, OffsetCommitResponse response, Identity identity) {

@@ -7,7 +7,7 @@ import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.ClientMetadata;
-import io.rowlock.client.internal.metadata.TopicCatalog;
+import io.rowlock.client.internal.metadata.ClusterQueries;
 import io.rowlock.client.internal.metadata.TopicLeaders;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Scheduler;
@@ -26,7 +26,7 @@ public final class TopicSubscription {
     private final Subscription subscription;
     private final ClientMetadata cluster;
     private final ClientLoop loop;
-    private final TopicCatalog catalog;
+    private final ClusterQueries queries;
     private final Duration interval;
     private final Backoff backoff;
     private final Runnable onChange;
@@ -48,7 +48,7 @@ public final class TopicSubscription {
         this.subscription = subscription;
         this.cluster = cluster;
         this.loop = loop;
-        this.catalog = new TopicCatalog(config, cluster);
+        this.queries = new ClusterQueries(config, cluster);
         this.interval = config.metadataAgeMax();
         this.backoff = new Backoff(config.retryBackoff(), config.retryBackoffMax());
         this.onChange = onChange;
@@ -90,7 +90,7 @@ public final class TopicSubscription {
     }
 
     private void refreshMatching(Subscription.Matching wanted) {
-        ClientLoop.whenDone(catalog.names(), (all, failure) -> {
+        ClientLoop.whenDone(queries.names(), (all, failure) -> {
             if (closed) {
                 return;
             }

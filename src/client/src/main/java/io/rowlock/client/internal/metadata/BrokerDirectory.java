@@ -1,7 +1,7 @@
 package io.rowlock.client.internal.metadata;
 
 import io.rowlock.client.ClientConfig;
-import io.rowlock.client.internal.network.BrokerAddress;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.network.BrokerConnection;
 import io.rowlock.client.internal.network.ConnectionPool;
 import io.rowlock.client.internal.network.ConnectionTag;

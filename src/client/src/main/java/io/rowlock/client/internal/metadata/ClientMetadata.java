@@ -6,10 +6,10 @@ import io.rowlock.client.AuthenticationException;
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.metadata.TopicLeaders.Leader;
-import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.BrokerConnection;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionPool;
@@ -332,7 +332,7 @@ public final class ClientMetadata {
         scheduleNext(hasNewTopic ? Duration.ZERO : config.metadataAgeMax());
     }
 
-    private static BrokerAddress address(MetadataResponseBroker node) {
+    static BrokerAddress address(MetadataResponseBroker node) {
         return new BrokerAddress(node.host(), node.port());
     }
 

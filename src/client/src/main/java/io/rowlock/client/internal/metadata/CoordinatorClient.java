@@ -1,9 +1,9 @@
 package io.rowlock.client.internal.metadata;
 
 import io.rowlock.client.ClientConfig;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.RetriableClientException;
-import io.rowlock.client.internal.network.BrokerAddress;
 import io.rowlock.client.internal.network.BrokerConnection;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionTag;

@@ -1,6 +1,7 @@
 package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientException;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;

@@ -2,6 +2,7 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.security.Mechanism;

@@ -1,6 +1,9 @@
 package io.rowlock.client.internal.network;
 
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import java.util.Objects;
+import java.util.Set;
 
 /** The APIs that the client uses, and the versions that it supports. */
 public enum ClientApi implements ApiRange {
@@ -39,6 +42,12 @@ public enum ClientApi implements ApiRange {
     END_TXN_TXN_V1(ApiKey.END_TXN, 2, 4),
     END_TXN(ApiKey.END_TXN, 2, 5);
 
+    /** The newest versions of these APIs address topics by id, or their oldest ones have other fields. */
+    private static final Set<ClientApi> RESTRICTED =
+            Set.of(METADATA, FIND_COORDINATOR, OFFSET_FETCH, OFFSET_COMMIT, PRODUCE, CREATE_TOPICS);
+
+    private record StableVersions(ApiKey key, short minVersion, short maxVersion) implements ApiRange {}
+
     private final ApiKey key;
     private final short minVersion;
     private final short maxVersion;
@@ -47,6 +56,17 @@ public enum ClientApi implements ApiRange {
         this.key = key;
         this.minVersion = (short) lowest;
         this.maxVersion = (short) highest;
+    }
+
+    /** Returns the versions in which an admin client sends a request of any API. */
+    public static ApiRange versionsOf(ApiMessage request) {
+        ApiKey key = Objects.requireNonNull(ApiKey.forId(request.apiKey()));
+        for (ClientApi api : RESTRICTED) {
+            if (api.key == key) {
+                return api;
+            }
+        }
+        return new StableVersions(key, key.lowestVersion(), key.highestStableVersion());
     }
 
     @Override

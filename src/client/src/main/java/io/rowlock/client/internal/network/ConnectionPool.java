@@ -1,6 +1,7 @@
 package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientConfig;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.security.Mechanism;
 import io.rowlock.net.peer.PeerNetwork;

@@ -2,6 +2,7 @@ package io.rowlock.client.internal.network;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.RowlockClient;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;

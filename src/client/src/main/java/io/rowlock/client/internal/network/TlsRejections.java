@@ -1,6 +1,7 @@
 package io.rowlock.client.internal.network;
 
 import io.netty.handler.ssl.SslClosedEngineException;
+import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.net.tls.TlsFailures;

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.admin.ErrorCheck;
 import io.rowlock.client.internal.metadata.CoordinatorClient;
 import io.rowlock.client.internal.network.ClientApi;
 import io.rowlock.client.internal.network.ConnectionTag;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Fetches a share group's start offsets and lag from its coordinator. Confined to the client's event loop. */
-record ShareOffsetFetcher(CoordinatorClient coordinator, ClientConfig client, ConnectionTag tag) {
+public record ShareOffsetFetcher(CoordinatorClient coordinator, ClientConfig client, ConnectionTag tag) {
 
     /** These mean that the group has not started a partition. */
     private static final Set<ErrorCode> HARMLESS =
@@ -49,16 +50,18 @@ record ShareOffsetFetcher(CoordinatorClient coordinator, ClientConfig client, Co
                         DescribeShareGroupOffsetsResponse.class,
                         client.requestTimeout(),
                         tag)
-                .thenApply(this::offsets);
+                .thenApply(response -> offsets(response, (subject, error, message) -> check(error)));
     }
 
-    private Map<TopicPartition, ShareOffset> offsets(DescribeShareGroupOffsetsResponse response) {
+    /** Reads a response. Partitions that the group has not started are left out. */
+    public static Map<TopicPartition, ShareOffset> offsets(
+            DescribeShareGroupOffsetsResponse response, ErrorCheck errors) {
         Map<TopicPartition, ShareOffset> offsets = new HashMap<>();
         for (var group : response.groups()) {
-            check(group.errorCode());
+            errors.check("group " + group.groupId(), group.errorCode(), group.errorMessage());
             for (var topic : group.topics()) {
                 for (var partition : topic.partitions()) {
-                    check(partition.errorCode());
+                    errors.check("group " + group.groupId(), partition.errorCode(), partition.errorMessage());
                     if (partition.errorCode() == ErrorCode.NONE.code() && partition.startOffset() >= 0) {
                         offsets.put(
                                 new TopicPartition(topic.topicName(), partition.partitionIndex()),
@@ -70,8 +73,7 @@ record ShareOffsetFetcher(CoordinatorClient coordinator, ClientConfig client, Co
         return offsets;
     }
 
-    private void check(short code) {
-        ErrorCode error = ErrorCode.forCode(code);
+    private void check(ErrorCode error) {
         if (!HARMLESS.contains(error)) {
             throw coordinator.toException(error);
         }

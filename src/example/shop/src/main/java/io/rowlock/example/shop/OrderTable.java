@@ -19,7 +19,7 @@ class OrderTable {
         this.database = database;
     }
 
-    /** Runs after {@link DevDatabase}, and before the channels start. */
+    /** Runs before the channels start. */
     void create(@Observes @Priority(2) StartupEvent event) throws SQLException {
         execute("CREATE SCHEMA IF NOT EXISTS shop");
         execute("""

@@ -7,7 +7,6 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.rowlock.quarkus.test.RowlockCompanion;
-import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
@@ -24,7 +23,7 @@ class OrderBookTest {
     public static class Ports implements QuarkusTestProfile {
         @Override
         public Map<String, String> getConfigOverrides() {
-            return Map.of("shop.dev-database.port", Integer.toString(FreePorts.take()), "quarkus.http.test-port", "0");
+            return Map.of("quarkus.http.test-port", "0");
         }
     }
 

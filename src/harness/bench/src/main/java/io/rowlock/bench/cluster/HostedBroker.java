@@ -1,9 +1,12 @@
 package io.rowlock.bench.cluster;
 
 import io.agroal.api.AgroalDataSource;
-import io.rowlock.broker.Broker;
 import io.rowlock.broker.RunningBroker;
 import io.rowlock.broker.api.configs.LogLevels;
+import io.rowlock.broker.assembly.BrokerConfig;
+import io.rowlock.broker.assembly.BrokerPorts;
+import io.rowlock.broker.assembly.BrokerStores;
+import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -19,11 +22,6 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.file.FileHandleCache;
 import io.rowlock.node.boot.MembershipLogger;
-import io.rowlock.node.database.Failover;
-import io.rowlock.node.database.Pool;
-import io.rowlock.node.database.Pools;
-import io.rowlock.node.group.PostgresGroupStore;
-import io.rowlock.node.metadata.ChangeNotifications;
 import io.rowlock.node.rebuild.SnapshotWriter;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RealDisk;
@@ -32,6 +30,11 @@ import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
 import io.rowlock.ports.WorkerPool;
 import io.rowlock.sql.JdbcOutboxSource;
+import io.rowlock.store.coordinator.PostgresCoordinatorStore;
+import io.rowlock.store.database.Failover;
+import io.rowlock.store.database.Pool;
+import io.rowlock.store.database.Pools;
+import io.rowlock.store.metadata.ChangeNotifications;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.wait.Wait;
@@ -82,15 +85,15 @@ final class HostedBroker {
         AgroalDataSource main = source(pools, Pool.METADATA);
         store = new SampledStore(main, source(pools, Pool.LEASE), layout::isServed);
         parts.push(store::close);
-        PostgresGroupStore groups = new PostgresGroupStore(source(pools, Pool.COORDINATOR));
+        PostgresCoordinatorStore groups = new PostgresCoordinatorStore(source(pools, Pool.COORDINATOR));
         parts.push(groups::close);
 
         metadata = new MetadataCache(store, clock, scheduler, POLL_INTERVAL);
         metadata.addListener((previous, next, delta) -> delta.nodes().forEach(this::onNodeChanged));
         followOnDisk(directory, scheduler);
 
-        RunningBroker.Address client = new RunningBroker.Address("client", HOST, FreePorts.take());
-        RunningBroker.Address peer = new RunningBroker.Address("peer", HOST, FreePorts.take());
+        ListenerAddress client = new ListenerAddress("client", HOST, FreePorts.take());
+        ListenerAddress peer = new ListenerAddress("peer", HOST, FreePorts.take());
         Membership membership = new Membership(
                 store,
                 clock,
@@ -116,10 +119,10 @@ final class HostedBroker {
         parts.push(notifications);
 
         broker = RunningBroker.start(
-                new Broker.Config(nodeId, Durability.FSYNC, 0, BrokerSettings.of(layout.brokerSettings()), EVENT_LOOPS),
-                new Broker.Ports(clock, scheduler, environment.random(), new FixedLogLevels()),
+                new BrokerConfig(nodeId, Durability.FSYNC, 0, BrokerSettings.of(layout.brokerSettings()), EVENT_LOOPS),
+                new BrokerPorts(clock, scheduler, environment.random(), new FixedLogLevels()),
                 new RunningBroker.Dependencies(
-                        vertx, directory, new Broker.Stores(store, groups, store), membership, metadata),
+                        vertx, directory, new BrokerStores(store, groups, store), membership, metadata),
                 List.of(peer),
                 List.of(client));
         parts.push(broker::stop);
@@ -141,7 +144,7 @@ final class HostedBroker {
         return Objects.requireNonNull(pools.all().get(pool));
     }
 
-    private static Endpoint endpoint(RunningBroker.Address address) {
+    private static Endpoint endpoint(ListenerAddress address) {
         return new Endpoint(address.host(), address.port(), "PLAINTEXT");
     }
 

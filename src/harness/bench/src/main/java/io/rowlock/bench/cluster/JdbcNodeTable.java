@@ -2,8 +2,8 @@ package io.rowlock.bench.cluster;
 
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.NodeInfo;
-import io.rowlock.node.metadata.NodeTable;
-import io.rowlock.node.metadata.Transaction;
+import io.rowlock.store.jdbc.SqlTransaction;
+import io.rowlock.store.metadata.NodeTable;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -23,8 +23,8 @@ record JdbcNodeTable(DataSource source) implements NodeTable {
             ON CONFLICT (node_id, listener) DO UPDATE SET port = excluded.port""";
 
     @Override
-    public <T> T inTransaction(Transaction.Work<T> work) throws SQLException {
-        return Transaction.run(source, work);
+    public <T> T inTransaction(SqlTransaction.Work<T> work) throws SQLException {
+        return SqlTransaction.run(source, work);
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.agroal.api.AgroalDataSource;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.node.metadata.PostgresMetadataStore;
+import io.rowlock.store.metadata.PostgresMetadataStore;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;

@@ -239,9 +239,9 @@ public class HotPathBenchmark {
     @Benchmark
     public long sync(Request request, Log log) throws IOException {
         log.append(request.batch);
-        SyncRequest sync = Objects.requireNonNull(log.log.captureSync());
+        SyncRequest sync = Objects.requireNonNull(log.log.durability().captureSync());
         sync.run();
-        return log.log.completeSync(sync, null);
+        return log.log.durability().completeSync(sync, null);
     }
 
     /** Find where an offset is, in the index of the segment that is written to. */
@@ -253,7 +253,8 @@ public class HotPathBenchmark {
     /** Finds the file region for a fetch of 1 MiB from an offset. */
     @Benchmark
     public int fetchPlan(FullLog log) throws IOException {
-        FetchSlice slice = (FetchSlice) log.log.read(log.log.view(), log.offset(), Long.MAX_VALUE, 1 << 20, true);
+        FetchSlice slice =
+                (FetchSlice) log.log.reads().read(log.log.view(), log.offset(), Long.MAX_VALUE, 1 << 20, true);
         int bytes = slice.records().sizeInBytes();
         slice.records().release();
         return bytes;

@@ -135,10 +135,10 @@ public final class CompactionBenchmark {
             }
         }
         log.write();
-        SyncRequest sync = log.captureCheckpoint();
+        SyncRequest sync = log.durability().captureCheckpoint();
         if (sync != null) {
             sync.run();
-            log.completeSync(sync, null);
+            log.durability().completeSync(sync, null);
         }
     }
 
@@ -151,9 +151,13 @@ public final class CompactionBenchmark {
     private void compact(LogDirectory directory, PartitionLog log) throws IOException {
         CompactionConfig config = CompactionConfig.DEFAULT;
         OffsetMap offsets = new OffsetMap(MAP_BYTES, 0.9, new KeyHash(random.nextLong(), random.nextLong()));
-        CompactionInput input = log.captureCompaction(true);
+        CompactionInput input = log.cleanup().captureCompaction(true);
         var range = CleanableLog.range(
-                input.view(), 0, log.recoveryPoint(), environment.clock().wallMillis(), config);
+                input.view(),
+                0,
+                log.durability().recoveryPoint(),
+                environment.clock().wallMillis(),
+                config);
         LogCompaction compaction = directory.newCompaction(input, range, config, offsets, BUFFER_BYTES);
         long begin = System.nanoTime();
         LogCompaction.Step step = compaction.step(STEP_BYTES);
@@ -170,14 +174,14 @@ public final class CompactionBenchmark {
     }
 
     private static void replace(PartitionLog log, SegmentReplacement replacement) throws IOException {
-        if (!log.beginReplacement(replacement)) {
+        if (!log.cleanup().beginReplacement(replacement)) {
             throw new IOException("the segments left the log");
         }
         replacement.commit();
-        log.publishReplacement(replacement);
+        log.cleanup().publishReplacement(replacement);
         replacement.finishRenames();
-        log.endReplacement();
-        SegmentDeletion old = log.takeDeletion();
+        log.cleanup().endReplacement();
+        SegmentDeletion old = log.cleanup().takeDeletion();
         if (old != null) {
             old.run();
         }
@@ -202,7 +206,7 @@ public final class CompactionBenchmark {
         LogView view = log.view();
         ByteBuffer bytes = ByteBuffer.allocate(8 << 20);
         for (long offset = view.logStartOffset(); offset < view.logEndOffset(); ) {
-            FetchSlice slice = (FetchSlice) log.read(view, offset, Long.MAX_VALUE, bytes.capacity(), true);
+            FetchSlice slice = (FetchSlice) log.reads().read(view, offset, Long.MAX_VALUE, bytes.capacity(), true);
             bytes.clear();
             slice.records().readInto(bytes);
             slice.records().release();

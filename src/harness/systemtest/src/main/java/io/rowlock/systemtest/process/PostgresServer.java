@@ -1,6 +1,6 @@
 package io.rowlock.systemtest.process;
 
-import io.rowlock.node.postgres.EmbeddedPostgres;
+import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.testkit.wait.Wait;
 import java.net.URI;
 import java.nio.file.Path;

@@ -103,7 +103,12 @@ final class StreamsTopology {
 
     private static void tables(StreamsBuilder builder, Map<String, String> changelog) {
         KTable<String, String> left = table(builder, StreamsTopics.LEFT, changelog);
-        KTable<String, String> right = table(builder, StreamsTopics.RIGHT, changelog);
+        // A foreign-key join reads the record cache. If a key is put, joined and deleted between two flushes,
+        // the cache forwards nothing, and the join keeps the deleted value with any broker.
+        KTable<String, String> right = builder.table(
+                StreamsTopics.RIGHT,
+                Consumed.with(Serdes.String(), Serdes.String()),
+                store("table-" + StreamsTopics.RIGHT, changelog).withCachingDisabled());
         left.outerJoin(right, (l, r) -> l + "+" + r, Named.as("outer"), store("joined", changelog))
                 .toStream()
                 .to(StreamsTopics.JOINED, strings());

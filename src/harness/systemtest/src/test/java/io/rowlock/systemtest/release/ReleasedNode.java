@@ -1,10 +1,10 @@
 package io.rowlock.systemtest.release;
 
-import io.rowlock.systemtest.RequiredTool;
 import io.rowlock.systemtest.process.BuildCache;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
+import io.rowlock.testkit.project.RequiredTool;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rowlock.quarkus.deployment;
 
 import io.quarkus.builder.item.MultiBuildItem;
-import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.attribute.ConnectorAttributes;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;

@@ -45,4 +45,8 @@ public interface DevServiceConfig {
     /** A directory that retains topics, records, committed offsets and schemas after the broker stops. */
     @ConfigDocDefault("temporary data")
     Optional<Path> dataDirectory();
+
+    /** Whether to start a temporary PostgreSQL, without a container, for each PostgreSQL datasource that has no URL. */
+    @ConfigDocDefault("true if Docker is not available")
+    Optional<Boolean> postgresql();
 }

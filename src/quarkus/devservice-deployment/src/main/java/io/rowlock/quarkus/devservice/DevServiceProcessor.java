@@ -137,7 +137,7 @@ public class DevServiceProcessor {
     }
 
     /** An extension's default value, whose ordinal is negative, does not count. An unresolved expression does. */
-    private static boolean isSet(Config all, String property) {
+    static boolean isSet(Config all, String property) {
         var value = all.getConfigValue(property);
         String text = value.getValue() == null ? value.getRawValue() : value.getValue();
         return text != null && !text.isEmpty() && value.getSourceOrdinal() >= 0;

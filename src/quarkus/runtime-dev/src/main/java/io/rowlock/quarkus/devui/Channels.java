@@ -1,7 +1,7 @@
 package io.rowlock.quarkus.devui;
 
-import io.rowlock.connector.config.ConnectorAttributesIncomingConfiguration;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.TopicSelection;

@@ -1,10 +1,10 @@
 package io.rowlock.quarkus.devui;
 
+import io.rowlock.connector.attribute.ConnectorAttributes;
+import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ClientConfigMapper;
-import io.rowlock.connector.config.ConnectorAttributes;
-import io.rowlock.connector.config.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.security.SecurityAttributes;
 import io.smallrye.config.SmallRyeConfigBuilder;

@@ -1,19 +1,9 @@
 package io.rowlock.quarkus.devui;
 
-import io.rowlock.client.Consumer;
-import io.rowlock.client.ConsumerConfig;
-import io.rowlock.client.OffsetAndMetadata;
-import io.rowlock.client.StartOffset;
-import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
-import io.rowlock.client.share.ShareConsumer;
-import io.rowlock.client.share.ShareConsumerConfig;
-import io.rowlock.client.share.ShareOffset;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +33,12 @@ public record GroupLag(String group, boolean queue, long total, int partitionCou
         List<TopicPartition> candidates = Connection.partitions(connection.describe(topics));
         Map<TopicPartition, Progress> progress = new HashMap<>();
         if (!candidates.isEmpty() && queue) {
-            shareOffsets(connection, group, candidates)
+            connection
+                    .await(connection.client().admin().shareOffsets(group))
                     .forEach((id, offset) -> progress.put(id, new Progress(offset.startOffset(), offset.lag())));
         } else if (!candidates.isEmpty()) {
-            committed(connection, group, candidates)
+            connection
+                    .await(connection.client().admin().committedOffsets(group))
                     .forEach((id, commit) -> progress.put(id, new Progress(commit.offset(), -1)));
         }
         List<TopicPartition> partitions = candidates.stream()
@@ -62,34 +54,6 @@ public record GroupLag(String group, boolean queue, long total, int partitionCou
                 rows.stream().mapToLong(Row::lag).sum(),
                 rows.size(),
                 rows.stream().limit(ROWS_MAX).toList());
-    }
-
-    private static Map<TopicPartition, OffsetAndMetadata> committed(
-            Connection connection, String group, List<TopicPartition> partitions) {
-        Consumer consumer = connection
-                .client()
-                .consumer(
-                        ConsumerConfig.inGroup(group),
-                        Subscription.partitions(Map.of(partitions.get(0), StartOffset.earliest())));
-        try {
-            return connection.await(consumer.committed(Set.copyOf(partitions)));
-        } finally {
-            consumer.close(connection.timeout()).await().indefinitely();
-        }
-    }
-
-    private static Map<TopicPartition, ShareOffset> shareOffsets(
-            Connection connection, String group, List<TopicPartition> partitions) {
-        ShareConsumer consumer = connection
-                .client()
-                .shareConsumer(
-                        ShareConsumerConfig.inGroup(group),
-                        List.of(partitions.get(0).topic()));
-        try {
-            return connection.await(consumer.offsets(Set.copyOf(partitions)));
-        } finally {
-            consumer.close(Duration.ZERO).await().indefinitely();
-        }
     }
 
     private static Row row(TopicPartition partition, @Nullable Progress progress, Offsets offsets) {

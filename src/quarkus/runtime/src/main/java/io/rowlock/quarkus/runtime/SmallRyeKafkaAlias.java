@@ -1,6 +1,6 @@
 package io.rowlock.quarkus.runtime;
 
-import io.rowlock.connector.config.ConnectorAttributes;
+import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;

@@ -1,7 +1,5 @@
 package io.rowlock.quarkus.test;
 
-import io.rowlock.client.Consumer;
-import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.OutgoingRecord;
@@ -9,11 +7,7 @@ import io.rowlock.client.Producer;
 import io.rowlock.client.ProducerConfig;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.client.SentRecord;
-import io.rowlock.client.StartOffset;
-import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
-import io.rowlock.client.share.ShareConsumer;
-import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.connector.ConsumerRecord;
 import io.rowlock.connector.ProducerRecord;
 import io.rowlock.connector.serde.DefaultSerde;
@@ -144,27 +138,20 @@ public final class RowlockCompanion implements AutoCloseable {
                         "Group " + group + " cannot catch up with topic " + topic + ". " + reader.describe());
             }
             // The end offsets alone are not enough, because a group never commits past a final transaction marker.
-            Consumer offsets = client.consumer(
-                    ConsumerConfig.inGroup(group),
-                    Subscription.partitions(Map.of(new TopicPartition(topic, 0), StartOffset.earliest())));
-            try {
-                Supplier<List<IncomingRecord>> pending =
-                        () -> uncommitted(reader, ends, get(offsets.committed(ends.keySet())));
-                if (!await(
-                        reader,
-                        topic,
-                        () -> reader.hasReached(ends) && pending.get().isEmpty())) {
-                    List<IncomingRecord> left = pending.get();
-                    throw timedOut(
-                            "group " + group + " to catch up with topic " + topic,
-                            (left.isEmpty()
-                                            ? "A transaction may still be open"
-                                            : "It has not committed " + left.size() + " of "
-                                                    + reader.records().size() + " record(s)")
-                                    + TopicReader.describe(left));
-                }
-            } finally {
-                offsets.close(timeout).await().indefinitely();
+            Supplier<List<IncomingRecord>> pending =
+                    () -> uncommitted(reader, ends, get(client.admin().committedOffsets(group)));
+            if (!await(
+                    reader,
+                    topic,
+                    () -> reader.hasReached(ends) && pending.get().isEmpty())) {
+                List<IncomingRecord> left = pending.get();
+                throw timedOut(
+                        "group " + group + " to catch up with topic " + topic,
+                        (left.isEmpty()
+                                        ? "A transaction may still be open"
+                                        : "It has not committed " + left.size() + " of "
+                                                + reader.records().size() + " record(s)")
+                                + TopicReader.describe(left));
             }
         }
     }
@@ -180,22 +167,17 @@ public final class RowlockCompanion implements AutoCloseable {
             throw new AssertionError(
                     "Share group " + group + " cannot drain topic " + topic + ", which does not exist");
         }
-        ShareConsumer queue = client.shareConsumer(ShareConsumerConfig.inGroup(group), List.of(topic));
-        try {
-            if (!poll(timeout, () -> unfinished(queue, ends).isEmpty())) {
-                throw timedOut(
-                        "share group " + group + " to drain topic " + topic,
-                        "Unfinished records: " + unfinished(queue, ends));
-            }
-        } finally {
-            queue.close(Duration.ZERO).await().indefinitely();
+        if (!poll(timeout, () -> unfinished(group, ends).isEmpty())) {
+            throw timedOut(
+                    "share group " + group + " to drain topic " + topic,
+                    "Unfinished records: " + unfinished(group, ends));
         }
     }
 
     /** All records of a partition that the group has not started count as unfinished. */
-    private Map<TopicPartition, Long> unfinished(ShareConsumer queue, Map<TopicPartition, Long> ends) {
+    private Map<TopicPartition, Long> unfinished(String group, Map<TopicPartition, Long> ends) {
         Map<TopicPartition, Long> counts = new HashMap<>(ends);
-        get(queue.offsets(ends.keySet())).forEach((partition, offset) -> counts.put(partition, offset.lag()));
+        get(client.admin().shareOffsets(group)).forEach((partition, offset) -> counts.replace(partition, offset.lag()));
         counts.values().removeIf(count -> count == 0);
         return counts;
     }

@@ -1,0 +1,87 @@
+package io.rowlock.admin;
+
+import io.rowlock.client.wire.AdminRequest;
+import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Describes and alters the settings of a topic, a group or a node, or the dynamic settings for all nodes. */
+public final class Configs {
+
+    private static final byte TOPIC = 2;
+    private static final byte BROKER = 4;
+    private static final byte GROUP = 32;
+
+    /** The operations of IncrementalAlterConfigs. */
+    public enum Operation {
+        SET(0),
+        DELETE(1),
+        APPEND(2),
+        SUBTRACT(3);
+
+        private final byte code;
+
+        Operation(int code) {
+            this.code = (byte) code;
+        }
+
+        public AlterableConfig of(String name, @Nullable String value) {
+            return new AlterableConfig().setName(name).setConfigOperation(code).setValue(value);
+        }
+    }
+
+    private final AdminSession session;
+    private final byte type;
+    private final String name;
+    private final String subject;
+
+    private Configs(AdminSession session, byte type, String name, String subject) {
+        this.session = session;
+        this.type = type;
+        this.name = name;
+        this.subject = subject;
+    }
+
+    public static Configs ofTopic(AdminSession session, String topic) {
+        return new Configs(session, TOPIC, topic, "the settings of the topic " + topic);
+    }
+
+    public static Configs ofAllNodes(AdminSession session) {
+        return new Configs(session, BROKER, "", "the cluster's settings");
+    }
+
+    public static Configs ofGroup(AdminSession session, String group) {
+        return new Configs(session, GROUP, group, "the settings of the group " + group);
+    }
+
+    /** Only the node itself describes its settings. */
+    public static Configs ofNode(AdminSession session, int node) {
+        return new Configs(session, BROKER, Integer.toString(node), "the settings of node " + node);
+    }
+
+    public List<DescribeConfigsResourceResult> describe() {
+        return call(AdminRequest.describeConfigs(type, name), "describe " + subject);
+    }
+
+    /** Returns the settings that have a visible value. */
+    public Map<String, String> values() {
+        return describe().stream()
+                .filter(config -> config.value() != null)
+                .collect(Collectors.toMap(
+                        DescribeConfigsResourceResult::name, config -> String.valueOf(config.value())));
+    }
+
+    /** Applies all changes or none. */
+    public void alter(List<AlterableConfig> changes) {
+        call(AdminRequest.alterConfigs(type, name, changes), "change " + subject);
+    }
+
+    private <T> T call(AdminRequest<T> request, String action) {
+        return type == BROKER && !name.isEmpty()
+                ? session.send(Integer.parseInt(name), request, action)
+                : session.call(request, action);
+    }
+}

@@ -1,0 +1,86 @@
+package io.rowlock.admin;
+
+import io.rowlock.client.TopicPartition;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.rowlock.protocol.message.ConsumerGroupHeartbeatResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * The exclusive right to commit a group's offsets. The holder is a static member of the consumer protocol (KIP-848), without a
+ * subscription. The coordinator admits one member with that instance id, and removes it if its session expires.
+ */
+public final class GroupLock implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(GroupLock.class.getName());
+
+    private static final String INSTANCE_ID = "lock";
+    private static final int JOIN_EPOCH = 0;
+    private static final int LEAVE_EPOCH = -1;
+
+    /** Never applies, because the member has no partitions to revoke. */
+    private static final int REBALANCE_TIMEOUT_MS = 60_000;
+
+    private final GroupAdmin group;
+    private final String groupId;
+    private final String memberId = UUID.randomUUID().toString();
+    private int epoch = JOIN_EPOCH;
+
+    private GroupLock(AdminSession session, String groupId) {
+        this.group = new GroupAdmin(session, groupId);
+        this.groupId = groupId;
+    }
+
+    /** Fails with {@code UNRELEASED_INSTANCE_ID} while the lock has another holder. */
+    public static GroupLock acquire(AdminSession session, String groupId) {
+        GroupLock lock = new GroupLock(session, groupId);
+        lock.renew();
+        return lock;
+    }
+
+    /** Restarts the session timeout. Fails if the lock is lost. */
+    public void renew() {
+        epoch = heartbeat(epoch, "join the group " + groupId);
+    }
+
+    public Map<TopicPartition, GroupAdmin.Progress> offsets() {
+        return group.offsets(GroupAdmin.CONSUMER);
+    }
+
+    /** Fails if the lock is lost. */
+    public void commit(Map<TopicPartition, Long> offsets) {
+        group.commit(memberId, epoch, offsets);
+    }
+
+    /** A failure is only logged, because the holder's work is done and the lock expires. */
+    @Override
+    public void close() {
+        try {
+            heartbeat(LEAVE_EPOCH, "leave the group " + groupId);
+        } catch (CommandException e) {
+            LOG.log(System.Logger.Level.WARNING, "{0}. The member ends with its session timeout.", e.getMessage());
+        }
+    }
+
+    private int heartbeat(int memberEpoch, String action) {
+        ConsumerGroupHeartbeatRequest request = new ConsumerGroupHeartbeatRequest()
+                .setGroupId(groupId)
+                .setMemberId(memberId)
+                .setMemberEpoch(memberEpoch)
+                .setInstanceId(INSTANCE_ID)
+                .setRebalanceTimeoutMs(REBALANCE_TIMEOUT_MS)
+                .setSubscribedTopicNames(List.of())
+                .setTopicPartitions(List.of());
+        return group.call(request, ConsumerGroupHeartbeatResponse.class, response -> {
+            if (response.errorCode() == ErrorCode.UNRELEASED_INSTANCE_ID.code()) {
+                throw AdminErrors.failure(
+                        ErrorCode.UNRELEASED_INSTANCE_ID,
+                        "Another request is using the group " + groupId + ": try again later.");
+            }
+            AdminErrors.check(response.errorCode(), response.errorMessage(), action);
+            return response.memberEpoch();
+        });
+    }
+}

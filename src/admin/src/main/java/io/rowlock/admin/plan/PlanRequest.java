@@ -1,0 +1,20 @@
+package io.rowlock.admin.plan;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The nodes and the goal of a plan.
+ *
+ * @param racks the rack of each node that has one. All other nodes count as one rack
+ * @param targets the nodes that may receive replicas
+ * @param leaving the nodes that must give up all replicas; none of them is a target
+ * @param rebalance whether replicas and preferred leaders also move between the targets
+ * @param allowFewerRacks whether a leaving node's replica may move even if that worsens its partition's rack spread
+ */
+public record PlanRequest(
+        Map<Integer, String> racks,
+        Set<Integer> targets,
+        Set<Integer> leaving,
+        boolean rebalance,
+        boolean allowFewerRacks) {}

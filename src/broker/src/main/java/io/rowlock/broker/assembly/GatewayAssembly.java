@@ -1,0 +1,59 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.gateway.BrokerGateway;
+import io.rowlock.broker.gateway.CallerLogins;
+import io.rowlock.broker.gateway.CallerThrottles;
+import io.rowlock.broker.gateway.RequestForwarder;
+import io.rowlock.broker.wire.GatewayService;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** The gateway, which runs Kafka requests for callers that have no Kafka connection. */
+public final class GatewayAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final GatewayService service = new GatewayService();
+    private final RequestForwarder forwarder;
+    private final BrokerGateway gateway;
+
+    public GatewayAssembly(BrokerContext node, SecurityAssembly security) {
+        this.node = node;
+        node.peers().serve(ApiKey.GATEWAY, service);
+        this.forwarder = new RequestForwarder(node::image, node.scheduler());
+        CallerLogins logins = new CallerLogins(security.authenticator(), node::image, this::commit, node.scheduler());
+        CallerThrottles throttles = new CallerThrottles(node.clock(), node.scheduler());
+        this.gateway = new BrokerGateway(node.id(), service, forwarder, node.authorizer(), logins, throttles);
+    }
+
+    private CompletionStage<Void> commit(Consumer<EntryEditor> change) {
+        return Stages.call(() -> node.stores().metadata().updateEntries(entries -> {
+                    change.accept(entries);
+                    return true;
+                }))
+                .thenCompose(done -> node.applied(done.version()));
+    }
+
+    public BrokerGateway gateway() {
+        return gateway;
+    }
+
+    GatewayService service() {
+        return service;
+    }
+
+    /** Starts forwarding requests to other nodes. */
+    public void start(PeerNetwork network) {
+        forwarder.start(network);
+        node.metadata().addListener((before, now, delta) -> forwarder.closeStalePools());
+    }
+
+    /** Ends all requests of this node's gateway, and those that other nodes forwarded. */
+    public CompletionStage<Void> stop() {
+        forwarder.close();
+        return service.stop();
+    }
+}

@@ -1,0 +1,48 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.storage.JournalCommitter;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.journal.Journal;
+import io.rowlock.log.journal.JournalStats;
+import io.rowlock.ports.Clock;
+
+/** Connects the data directory's journal to the broker's threads, its feature level and its metrics. */
+final class JournalService {
+
+    private final Journal journal;
+    private final JournalCommitter committer;
+
+    JournalService(
+            BrokerConfig config, Clock clock, BrokerThreads threads, LogDirectory directory, ReplicaMetrics metrics) {
+        this.journal = directory.configureJournal(config.journal(), config.diskReserveBytes(), threads.journalUpkeep());
+        this.committer =
+                new JournalCommitter(journal, threads.journal(), clock, threads.shortTimers(), metrics::recordSync);
+    }
+
+    JournalCommitter committer() {
+        return committer;
+    }
+
+    /** An older release would ignore the journal's entries. The feature level prevents it from starting. */
+    void apply(MetadataImage before, MetadataImage now, MetadataDelta delta) {
+        if (FeatureLevels.finalizedIn(now).isEnabled(Feature.JOURNAL)) {
+            journal.enable();
+        }
+    }
+
+    void read(MetricSink sink) {
+        JournalStats stats = journal.stats();
+        sink.value(BrokerMetrics.JOURNAL_SIZE, stats.allocatedBytes(), "allocated");
+        sink.value(BrokerMetrics.JOURNAL_SIZE, stats.usedBytes(), "used");
+        sink.value(BrokerMetrics.JOURNAL_APPENDS, stats.appendedBytes(), "journaled");
+        sink.value(BrokerMetrics.JOURNAL_APPENDS, stats.overflowBytes(), "overflow");
+        sink.value(BrokerMetrics.JOURNAL_CHECKPOINTS, stats.checkpoints());
+    }
+}

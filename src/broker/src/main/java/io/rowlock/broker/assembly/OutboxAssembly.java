@@ -1,0 +1,41 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.leader.OutboxAppendService;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.Executor;
+
+/** The outbox relays, and the peer API with which they append. */
+public final class OutboxAssembly implements FeatureAssembly {
+
+    private final RelayEnvironment environment;
+
+    public OutboxAssembly(BrokerContext node, AutoTopicCreation autoCreation) {
+        node.peers()
+                .serve(
+                        ApiKey.OUTBOX_APPEND,
+                        new OutboxAppendService(
+                                node.partitions(), node.threads().readers(), node.clock(), node.scheduler()));
+        this.environment = new RelayEnvironment(
+                node.id(),
+                node::image,
+                node.metadata().hints(),
+                node::catchUp,
+                node.partitionServices()::settingsOf,
+                node.authorizer(),
+                node.quotas(),
+                autoCreation,
+                node.peers(),
+                node.isolated(),
+                node.clock(),
+                node.scheduler(),
+                node.random());
+    }
+
+    public OutboxRelay newRelay(String name, OutboxSource source, Executor thread) {
+        return new OutboxRelay(name, source, environment, thread);
+    }
+}

@@ -1,0 +1,79 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.log.LogConfig;
+import io.rowlock.log.compaction.CompactionConfig;
+import io.rowlock.log.retention.RetentionConfig;
+import io.rowlock.protocol.record.RecordBatchValidator;
+import io.rowlock.protocol.record.RecordContentValidator;
+import io.rowlock.protocol.record.TimestampBounds;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Maps a topic's Kafka settings to the configuration of its partitions and logs. */
+final class PartitionConfigMapper {
+
+    private final Supplier<BrokerSettings> broker;
+    private final Durability durability;
+
+    /** @param broker supplies the effective broker settings */
+    PartitionConfigMapper(Supplier<BrokerSettings> broker, Durability durability) {
+        this.broker = broker;
+        this.durability = durability;
+    }
+
+    PartitionSettings partitionSettings(TopicInfo topic) {
+        TopicSettings settings = TopicSettings.resolve(topic.configs(), broker.get());
+        return new PartitionSettings(
+                new RecordBatchValidator(settings.maxMessageBytes()),
+                new RecordContentValidator(
+                        settings.maxMessageBytes(),
+                        new TimestampBounds(
+                                settings.messageTimestampType(),
+                                settings.messageTimestampBeforeMaxMs(),
+                                settings.messageTimestampAfterMaxMs()),
+                        settings.cleanupCompact(),
+                        settings.compression()),
+                settings.minInsyncReplicas(),
+                FlushPolicy.of(durability, settings.flushMessages(), settings.flushMs()),
+                logConfig(settings),
+                compaction(settings));
+    }
+
+    private static @Nullable CompactionConfig compaction(TopicSettings settings) {
+        return settings.cleanupCompact()
+                ? new CompactionConfig(
+                        settings.minCleanableDirtyRatio(),
+                        settings.minCompactionLagMs(),
+                        settings.maxCompactionLagMs(),
+                        settings.deleteRetentionMs())
+                : null;
+    }
+
+    /** The active segment is never compacted, so it must roll within {@code max.compaction.lag.ms}. */
+    private static long segmentMs(TopicSettings settings) {
+        return settings.cleanupCompact()
+                ? Math.min(settings.segmentMs(), settings.maxCompactionLagMs())
+                : settings.segmentMs();
+    }
+
+    private static LogConfig logConfig(TopicSettings settings) {
+        return new LogConfig(
+                settings.segmentBytes(),
+                segmentMs(settings),
+                settings.segmentJitterMs(),
+                settings.indexIntervalBytes(),
+                settings.segmentIndexBytes(),
+                settings.messageTimestampType(),
+                new RetentionConfig(
+                        settings.cleanupDelete(),
+                        settings.retentionMs(),
+                        settings.retentionBytes(),
+                        settings.fileDeleteDelayMs()));
+    }
+}

@@ -1,0 +1,80 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.api.DisconnectWhenIsolated;
+import io.rowlock.broker.api.LeaderHints;
+import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
+import io.rowlock.broker.api.audit.AdminChanges;
+import io.rowlock.broker.api.authorization.RecordAuthorization;
+import io.rowlock.broker.api.fetch.FetchHandler;
+import io.rowlock.broker.api.fetch.FetchSessionQuota;
+import io.rowlock.broker.api.offsets.DeleteRecordsHandler;
+import io.rowlock.broker.api.offsets.ListOffsetsHandler;
+import io.rowlock.broker.api.produce.BatchValidationPool;
+import io.rowlock.broker.api.produce.ProduceHandler;
+import io.rowlock.broker.api.produce.ReplicationCheck;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.transaction.TransactionService;
+import io.rowlock.protocol.ApiKey;
+import java.util.function.Supplier;
+
+/** Produce, Fetch and the other APIs on the records of a partition. */
+public final class RecordAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final TransactionService transactions;
+    private final long fetchSessionBytesMax;
+
+    public RecordAssembly(BrokerContext node, CoordinatorAssembly coordinators, long fetchSessionBytesMax) {
+        this.node = node;
+        this.transactions = coordinators.transactions();
+        this.fetchSessionBytesMax = fetchSessionBytesMax;
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        FetchSessionQuota fetchSessions = new FetchSessionQuota(
+                node.staticSettings().maxIncrementalFetchSessionCacheSlots(), fetchSessionBytesMax);
+        Supplier<MetadataImage> image = node::image;
+        ReplicaManager partitions = node.partitions();
+        BrokerSettings settings = node.staticSettings();
+        BatchValidationPool validationPool =
+                new BatchValidationPool(node.threads().validators(), node.clock());
+        LeaderHints hints = new LeaderHints(image);
+        ReplicationCheck followers = new ReplicationCheck(image);
+        ProduceHandler produce = new ProduceHandler(
+                partitions, node.clock(), validationPool, settings.validatesEveryRecord(), transactions);
+        apis.serve(
+                ApiKey.PRODUCE,
+                RecordAuthorization.produce(image),
+                new DisconnectWhenIsolated<>(
+                        hints.wrapProduce(produce),
+                        request -> node.isolated().getAsBoolean() && followers.waitsForFollowers(request)));
+        apis.serve(
+                ApiKey.FETCH,
+                RecordAuthorization.fetch(),
+                hints.wrapFetch(new FetchHandler(
+                        partitions,
+                        node.requestReaders(),
+                        node.random(),
+                        fetchSessions,
+                        settings.fetchMaxBytes(),
+                        image,
+                        node.id(),
+                        settings.replication().nearestRead())));
+        apis.serve(
+                ApiKey.LIST_OFFSETS,
+                RecordAuthorization.listOffsets(),
+                new ListOffsetsHandler(partitions, node.requestReaders()));
+        apis.serveAudited(
+                ApiKey.DELETE_RECORDS,
+                RecordAuthorization.deleteRecords(),
+                AdminChanges::deleteRecords,
+                new DeleteRecordsHandler(partitions, node.partitionServices().logStarts()));
+        apis.serve(
+                ApiKey.OFFSET_FOR_LEADER_EPOCH,
+                RecordAuthorization.offsetForLeaderEpoch(),
+                new OffsetForLeaderEpochHandler(partitions));
+    }
+}

@@ -1,0 +1,93 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.api.ListenerKind;
+import io.rowlock.broker.api.fetch.FetchSessionQuota;
+import io.rowlock.broker.api.fetch.ReplicaFetchHandler;
+import io.rowlock.broker.cluster.election.PeerObserver;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.replication.FetcherContext;
+import io.rowlock.broker.replication.FetcherLimits;
+import io.rowlock.broker.replication.ReplicaFetcherManager;
+import io.rowlock.broker.replication.ReplicationThrottle;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Replication: the leader's Fetch API for followers, and this node's fetchers. */
+public final class ReplicationAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final long fetchSessionBytesMax;
+    private volatile @Nullable ReplicaFetcherManager fetchers;
+
+    public ReplicationAssembly(BrokerContext node, long fetchSessionBytesMax) {
+        this.node = node;
+        this.fetchSessionBytesMax = fetchSessionBytesMax;
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        Supplier<MetadataImage> image = node::image;
+        ReplicaManager partitions = node.partitions();
+        apis.table()
+                .serve(
+                        ApiKey.FETCH,
+                        ReplicaFetchHandler.LOWEST_VERSION,
+                        ApiKey.FETCH.highestStableVersion(),
+                        AuthorizationRule.peersOnly(),
+                        new ReplicaFetchHandler(
+                                partitions,
+                                node.requestReaders(),
+                                node.clock(),
+                                node.random(),
+                                new FetchSessionQuota(KafkaListeners.PEER_CONNECTIONS_MAX, fetchSessionBytesMax),
+                                image,
+                                node.id(),
+                                new ReplicationThrottle(
+                                        TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
+                                        () -> node.settings().get().throttle().fromLeaders(),
+                                        image,
+                                        node.id(),
+                                        node.clock()),
+                                node.staticSettings().replication().nearestRead()),
+                        ListenerKind.PEER);
+    }
+
+    public void start(
+            PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers, CompletionStage<Void> reached) {
+        FetcherContext fetcherContext = new FetcherContext(
+                node.id(),
+                brokerEpoch,
+                node::image,
+                node.metadata()::refresh,
+                peers,
+                network,
+                node.clock(),
+                node.scheduler(),
+                node.random(),
+                FetcherLimits.of(node.staticSettings().replication()),
+                new ReplicationThrottle(
+                        TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name(),
+                        () -> node.settings().get().throttle().toFollowers(),
+                        node::image,
+                        node.id(),
+                        node.clock()));
+        ReplicaFetcherManager started = new ReplicaFetcherManager(node.partitions(), fetcherContext);
+        fetchers = started;
+        started.start(reached);
+        node.metadata().addListener(started::apply);
+    }
+
+    public void stop() {
+        ReplicaFetcherManager running = fetchers;
+        if (running != null) {
+            running.stop();
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.api.MetadataUpdates;
+import io.rowlock.broker.api.acl.AclApis;
+import io.rowlock.broker.api.quota.QuotaApis;
+import io.rowlock.broker.api.sasl.SaslApis;
+import io.rowlock.broker.cluster.security.RestoreLock;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.security.peer.AuthenticatedNetwork;
+import io.rowlock.broker.security.peer.PeerAuthenticator;
+import io.rowlock.broker.security.sasl.Authenticator;
+import io.rowlock.net.peer.PeerNetwork;
+
+/** Logins, and the APIs and metrics of users, ACLs and quotas. */
+public final class SecurityAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final Authenticator authenticator;
+
+    public SecurityAssembly(BrokerContext node) {
+        this.node = node;
+        this.authenticator = new Authenticator(
+                new PeerAuthenticator(node.id(), node::image, node.clock()),
+                node.staticSettings().sasl(),
+                node::image,
+                node.clock(),
+                node.threads().logins(),
+                node.threads().jwksFetches());
+    }
+
+    Authenticator authenticator() {
+        return authenticator;
+    }
+
+    /** Returns a network whose connections are authenticated with the cluster secret, as peer listeners require. */
+    public PeerNetwork authenticated(PeerNetwork network) {
+        return new AuthenticatedNetwork(network, authenticator.peers(), node.clock());
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        MetadataStore store = node.stores().metadata();
+        MetadataUpdates updates = new MetadataUpdates(node::applied);
+        SaslApis.register(apis.table(), authenticator, node::image, store, updates);
+        AclApis.register(apis.table(), node::image, store, updates);
+        QuotaApis.register(apis.table(), node::image, store, updates);
+    }
+
+    @Override
+    public void read(MetricSink sink) {
+        node.quotas()
+                .readThrottles(
+                        (key, count) -> sink.value(BrokerMetrics.QUOTA_THROTTLES, count.longValue(), key.keyName()));
+        sink.value(BrokerMetrics.SUPER_USERS_ONLY, RestoreLock.isLocked(node.image()) ? 1 : 0);
+        authenticator.read(sink);
+        node.authorizer()
+                .readDenials((api, count) ->
+                        sink.value(BrokerMetrics.AUTHORIZATION_DENIALS, count.longValue(), api.apiName()));
+    }
+}

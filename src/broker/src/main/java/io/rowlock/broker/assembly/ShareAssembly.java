@@ -1,0 +1,68 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.api.group.share.ShareGroupApis;
+import io.rowlock.broker.api.offsets.ListOffsetsHandler;
+import io.rowlock.broker.api.sharefetch.ShareApis;
+import io.rowlock.broker.api.sharefetch.ShareSessions;
+import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.group.share.ShareGroup;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.share.SharePartitions;
+import io.rowlock.broker.share.deadletter.DeadLetterAppendService;
+import io.rowlock.broker.share.deadletter.DeadLetterWriter;
+import io.rowlock.protocol.ApiKey;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/** Share groups, their share-partitions and their dead letters. */
+public final class ShareAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final GroupCoordinator groups;
+    private final ShareApis shareApis;
+
+    public ShareAssembly(BrokerContext node, CoordinatorAssembly coordinators, AutoTopicCreation autoCreation) {
+        this.node = node;
+        this.groups = coordinators.groups();
+        groups.register(GroupType.SHARE, ShareGroup::new);
+        Executor readers = node.threads().readers();
+        // The coordinator of a share group computes its lag.
+        node.peers().serve(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(node.partitions(), readers).peerService());
+        node.peers().serve(ApiKey.DEAD_LETTER_APPEND, new DeadLetterAppendService(node.partitions(), node.clock()));
+        DeadLetterWriter deadLetters = new DeadLetterWriter(new DeadLetterWriter.Environment(
+                node::image,
+                node.partitionServices()::settingsOf,
+                (name, configs) -> autoCreation.createMissing(List.of(name), configs, node.image()),
+                node.peers(),
+                readers,
+                node.clock()));
+        SharePartitions shares = new SharePartitions(new SharePartitions.Environment(
+                node.partitions(),
+                node.stores().groups().shares(),
+                deadLetters,
+                node::image,
+                node.settings(),
+                node.threads().owners().get(0),
+                readers,
+                node.clock(),
+                node.scheduler()));
+        this.shareApis = new ShareApis(
+                shares,
+                new ShareSessions(shares),
+                node::image,
+                node.settings().get().fetchMaxBytes());
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        shareApis.register(apis.table());
+        ShareGroupApis.register(apis.table(), groups, node.peers(), node::image);
+    }
+
+    @Override
+    public void read(MetricSink sink) {
+        shareApis.read(sink);
+    }
+}

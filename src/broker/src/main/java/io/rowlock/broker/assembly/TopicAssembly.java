@@ -1,0 +1,78 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.api.audit.AdminChanges;
+import io.rowlock.broker.api.authorization.TopicAuthorization;
+import io.rowlock.broker.api.metadata.DescribeTopicPartitionsHandler;
+import io.rowlock.broker.api.metadata.MetadataHandler;
+import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.api.topics.CreatePartitionsHandler;
+import io.rowlock.broker.api.topics.CreateTopicsHandler;
+import io.rowlock.broker.api.topics.DeleteTopicsHandler;
+import io.rowlock.broker.api.topics.PartitionAdder;
+import io.rowlock.broker.api.topics.TopicCreator;
+import io.rowlock.broker.api.topics.TopicDeleter;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.protocol.ApiKey;
+import java.util.function.Supplier;
+
+/** The APIs that describe, create, extend and delete topics. */
+public final class TopicAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final TopicCreator creator;
+    private final CreateTopicsHandler createTopics;
+
+    public TopicAssembly(BrokerContext node) {
+        this.node = node;
+        this.creator = node.newTopicCreator(node::served);
+        this.createTopics = new CreateTopicsHandler(node::image, node.settings(), creator, node.clock(), node.random());
+    }
+
+    /** Creates the topics that the node's own writers lack. It does not wait for their logs, because those writers retry. */
+    public AutoTopicCreation newAutoCreation() {
+        TopicCreator background =
+                node.newTopicCreator((version, topics) -> node.metadata().awaitVersion(version));
+        return new AutoTopicCreation(node.staticSettings(), background, node.random());
+    }
+
+    CreateTopicsHandler createTopics() {
+        return createTopics;
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        Supplier<MetadataImage> image = node::image;
+        BrokerSettings settings = node.staticSettings();
+        MetadataStore store = node.stores().metadata();
+        TopicDeleter deleter = new TopicDeleter(store, node::served, creator, node.clock());
+        PartitionAdder adder = new PartitionAdder(
+                store,
+                image,
+                node::served,
+                node.clock(),
+                node.random(),
+                node.partitionServices().diskReserve()::lowSpaceMessage);
+        AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, node.random());
+        apis.serveDiscovery(
+                ApiKey.METADATA, AuthorizationRule.inHandler(), new MetadataHandler(image, node.id(), autoCreation));
+        apis.serveAudited(
+                ApiKey.CREATE_TOPICS, TopicAuthorization.createTopics(), AdminChanges::createTopics, createTopics);
+        apis.serveAudited(
+                ApiKey.CREATE_PARTITIONS,
+                TopicAuthorization.createPartitions(),
+                AdminChanges::createPartitions,
+                new CreatePartitionsHandler(adder));
+        apis.serveAudited(
+                ApiKey.DELETE_TOPICS,
+                TopicAuthorization.deleteTopics(image),
+                AdminChanges::deleteTopics,
+                new DeleteTopicsHandler(image, settings, deleter));
+        apis.serveDiscovery(
+                ApiKey.DESCRIBE_TOPIC_PARTITIONS,
+                AuthorizationRule.inHandler(),
+                new DescribeTopicPartitionsHandler(image, settings));
+    }
+}

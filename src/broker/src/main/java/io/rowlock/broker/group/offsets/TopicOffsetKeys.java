@@ -1,7 +1,0 @@
-package io.rowlock.broker.group.offsets;
-
-import io.rowlock.broker.group.store.OffsetKey;
-import java.util.List;
-
-/** The offsets of one topic in an OffsetDelete request. */
-public record TopicOffsetKeys(String topic, List<OffsetKey> offsets) {}

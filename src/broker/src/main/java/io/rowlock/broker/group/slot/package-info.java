@@ -1,5 +1,0 @@
-/** Distributes the coordinator slots over the nodes, and tracks the slots that this node holds. */
-@NullMarked
-package io.rowlock.broker.group.slot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.api.configs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.api.group;
-
-import org.jspecify.annotations.NullMarked;

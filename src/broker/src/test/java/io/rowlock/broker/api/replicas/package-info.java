@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.api.replicas;
-
-import org.jspecify.annotations.NullMarked;

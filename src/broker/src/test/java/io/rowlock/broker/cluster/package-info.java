@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.cluster;
-
-import org.jspecify.annotations.NullMarked;

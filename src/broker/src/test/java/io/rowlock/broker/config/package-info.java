@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.gateway;
-
-import org.jspecify.annotations.NullMarked;

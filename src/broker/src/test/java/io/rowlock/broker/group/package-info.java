@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.group;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.partition;
-
-import org.jspecify.annotations.NullMarked;

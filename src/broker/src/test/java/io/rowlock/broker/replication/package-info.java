@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.replication;
-
-import org.jspecify.annotations.NullMarked;

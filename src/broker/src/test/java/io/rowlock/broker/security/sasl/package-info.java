@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.broker.security.sasl;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package io.rowlock.cli;
+
+import io.rowlock.cli.cluster.ClusterCommand;
+import io.rowlock.cli.group.GroupCommand;
+import io.rowlock.cli.profile.ProfileCommand;
+import io.rowlock.cli.records.ConsumeCommand;
+import io.rowlock.cli.records.ProduceCommand;
+import io.rowlock.cli.schema.SchemaCommand;
+import io.rowlock.cli.security.AclCommand;
+import io.rowlock.cli.security.QuotaCommand;
+import io.rowlock.cli.security.UserCommand;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.cli.topic.TopicCommand;
+import io.rowlock.cli.transaction.TransactionCommand;
+import java.util.List;
+
+/** The commands that talk to a running cluster. */
+public final class ClientCommands {
+
+    private ClientCommands() {}
+
+    public static List<Object> all(Terminal terminal) {
+        return List.of(
+                new TopicCommand(terminal),
+                new ProduceCommand(terminal),
+                new ConsumeCommand(terminal),
+                new GroupCommand(terminal),
+                new TransactionCommand(terminal),
+                new SchemaCommand(terminal),
+                new UserCommand(terminal),
+                new AclCommand(terminal),
+                new QuotaCommand(terminal),
+                new ClusterCommand(terminal),
+                new ProfileCommand(terminal));
+    }
+}

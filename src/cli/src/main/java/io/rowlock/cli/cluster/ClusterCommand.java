@@ -1,0 +1,175 @@
+package io.rowlock.cli.cluster;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AdminErrors;
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Topics;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.protocol.message.UnregisterBrokerRequest;
+import io.rowlock.protocol.message.UnregisterBrokerResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code rowlock cluster}. */
+@RegisterForReflection
+@Command(name = "cluster", description = "Describe the nodes, and move replicas between them.")
+public final class ClusterCommand extends ClientCommand {
+
+    private static final int EXAMPLES_MAX = 5;
+
+    public ClusterCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Command(description = "Show the nodes, the health of the partitions and the running moves.")
+    int describe() {
+        return run(session -> {
+            ClusterState state = ClusterState.read(session);
+            List<Topics.Partition> partitions = Topics.flatten(Topics.all(session));
+            Topics.Summary summary = Topics.Summary.of(partitions);
+            output().details(new Row()
+                    .with("clusterId", session.cluster().id())
+                    .with("partitions", partitions.size())
+                    .with("leaderless", summary.leaderless())
+                    .with("underReplicated", summary.underReplicated())
+                    .with("throttle", state.throttle() == Long.MAX_VALUE ? null : state.throttle())
+                    .with("nodes", describeNodes(state, partitions))
+                    .with(
+                            "moves",
+                            state.ongoing().values().stream()
+                                    .map(MovePlan::describe)
+                                    .toList()));
+        });
+    }
+
+    private static List<Row> describeNodes(ClusterState state, List<Topics.Partition> partitions) {
+        NodeCounts counts = NodeCounts.of(
+                partitions.stream().map(Topics.Partition::replicas).toList());
+        return state.nodes().values().stream()
+                .map(node -> new Row()
+                        .with("node", node.id())
+                        .with("address", node.address())
+                        .with("rack", node.rack())
+                        .with("state", node.up() ? "up" : "down")
+                        .with("cordoned", state.cordoned().contains(node.id()))
+                        .with("replicas", counts.replicas(node.id()))
+                        .with(
+                                "leaders",
+                                partitions.stream()
+                                        .filter(each -> Objects.equals(each.leader(), node.id()))
+                                        .count()))
+                .toList();
+    }
+
+    @Command(description = "Even out replicas and leaders over all nodes that are not cordoned.")
+    int rebalance(@Mixin MoveOptions options) {
+        return runInterruptibly(session -> move(session, Set.of(), options));
+    }
+
+    @Command(description = "Cordon nodes, and move all replicas off them.")
+    int drain(
+            @Parameters(paramLabel = "NODE", arity = "1..*", description = "A node id.") List<Integer> nodes,
+            @Mixin MoveOptions options) {
+        return runInterruptibly(session -> move(session, new TreeSet<>(nodes), options));
+    }
+
+    private void move(AdminSession session, Set<Integer> drained, MoveOptions options) {
+        ReplicaMover mover = options.mover(session, terminal);
+        Supplier<MovePlan> planner = () -> MovePlan.make(session, drained, options.allowFewerRacks);
+        MovePlan plan = planner.get();
+        if (drained.isEmpty() && !plan.state().cordoned().isEmpty()) {
+            terminal.note("The nodes " + plan.state().cordoned()
+                    + " are cordoned and get no replicas: see rowlock cluster uncordon.");
+        }
+        output().details(plan.describe(options.dryRun));
+        if (options.dryRun) {
+            requireNoneStranded(plan);
+            return;
+        }
+        try {
+            if (!drained.isEmpty()) {
+                new Reassignments(session).cordon(drained, true);
+            }
+            requireNoneStranded(mover.run(plan, planner));
+        } catch (CommandException e) {
+            if (e.reason() == CommandException.Reason.INTERRUPTED) {
+                terminal.note(
+                        "Started moves continue. Run the command again to resume, or run rowlock cluster cancel-moves.");
+            }
+            throw e;
+        }
+        terminal.note(
+                drained.isEmpty() ? "The cluster is balanced." : "The nodes " + drained + " are empty and cordoned.");
+    }
+
+    private static void requireNoneStranded(MovePlan plan) {
+        if (!plan.stranded().isEmpty()) {
+            throw CommandException.failed(
+                    "Cannot move " + Output.count(plan.stranded().size(), "partition")
+                            + " without a leader, such as "
+                            + plan.stranded().stream().limit(EXAMPLES_MAX).toList()
+                            + ". Start the node that has their records, or delete their topics. Then run the command again.");
+        }
+    }
+
+    @Command(description = "Let a drained node receive replicas again.")
+    int uncordon(@Parameters(paramLabel = "NODE", description = "A node id.") int node) {
+        return run(session -> {
+            ClusterState state = ClusterState.read(session);
+            if (!state.nodes().containsKey(node) && !state.cordoned().contains(node)) {
+                throw CommandException.failed("There is no node " + node + ". The nodes are "
+                        + state.nodes().keySet() + ".");
+            }
+            new Reassignments(session).cordon(Set.of(node), false);
+            output().done(
+                            new Row().with("node", node),
+                            "Node " + node + " receives replicas again. To fill it, run rowlock cluster rebalance.");
+        });
+    }
+
+    @Command(name = "cancel-moves", description = "Cancel all running reassignments, and remove the throttle.")
+    int cancelMoves(@Mixin Confirmation confirmation) {
+        return run(session -> {
+            Reassignments reassignments = new Reassignments(session);
+            Set<TopicPartition> partitions = reassignments.list().keySet();
+            String moves = Output.count(partitions.size(), "move");
+            confirmation.require(terminal, "Cancel " + moves + ", and remove the throttle?");
+            reassignments.cancel(partitions);
+            reassignments.throttle(Long.MAX_VALUE);
+            output().done(new Row().with("cancelled", partitions.size()), "Cancelled " + moves + ".");
+        });
+    }
+
+    @Command(description = "Remove a drained and stopped node from the cluster.")
+    int unregister(
+            @Parameters(paramLabel = "NODE", description = "A node id.") int node, @Mixin Confirmation confirmation) {
+        return run(session -> {
+            long replicas = Topics.flatten(Topics.all(session)).stream()
+                    .filter(each -> each.replicas().contains(node))
+                    .count();
+            if (replicas > 0) {
+                throw CommandException.failed("Node " + node + " has " + Output.count(replicas, "replica")
+                        + ": run rowlock cluster drain " + node + " first.");
+            }
+            confirmation.require(terminal, "Unregister node " + node + "?");
+            session.execute(
+                    new UnregisterBrokerRequest().setBrokerId(node),
+                    UnregisterBrokerResponse.class,
+                    response -> AdminErrors.check(
+                            response.errorCode(), response.errorMessage(), "unregister node " + node));
+            output().done(new Row().with("node", node), "Unregistered node " + node + ".");
+        });
+    }
+}

@@ -1,0 +1,177 @@
+package io.rowlock.cli.cluster;
+
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.LogSizes;
+import io.rowlock.admin.Node;
+import io.rowlock.admin.Topics;
+import io.rowlock.admin.plan.Assignment;
+import io.rowlock.admin.plan.ImpossiblePlanException;
+import io.rowlock.admin.plan.Move;
+import io.rowlock.admin.plan.PlanRequest;
+import io.rowlock.admin.plan.Planner;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.client.TopicPartition;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * The moves that lead from the cluster's state to the goal. A running reassignment counts as complete, so a new run continues it.
+ *
+ * @param stranded the partitions that cannot move, because they have no leader while a leaving node is down
+ */
+record MovePlan(
+        ClusterState state,
+        List<Assignment> assignments,
+        List<Move> moves,
+        Set<TopicPartition> stranded,
+        LogSizes sizes) {
+
+    /** @param drained the nodes to drain, or none for a rebalance */
+    static MovePlan make(AdminSession session, Set<Integer> drained, boolean allowFewerRacks) {
+        ClusterState state = ClusterState.read(session);
+        Map<String, List<Topics.Partition>> topics = Topics.all(session);
+        LogSizes sizes = new LogSizes(session);
+        sizes.update(state.live(), null);
+        requireAllVisible(session, sizes.topics(), topics.keySet());
+
+        Set<Integer> leaving = drained.isEmpty() ? state.cordoned() : drained;
+        List<Assignment> assignments = new ArrayList<>();
+        Set<TopicPartition> stranded = new LinkedHashSet<>();
+        Set<Integer> holders = new TreeSet<>();
+        for (Topics.Partition partition : Topics.flatten(topics)) {
+            Move ongoing = state.ongoing().get(partition.id());
+            List<Integer> replicas = ongoing == null ? partition.replicas() : ongoing.to();
+            holders.addAll(replicas);
+            if (partition.leader() == null
+                    && partition.replicas().stream().anyMatch(id -> leaving.contains(id) && !state.isUp(id))) {
+                stranded.add(partition.id());
+            } else {
+                assignments.add(new Assignment(partition.id(), replicas));
+            }
+        }
+        checkNodes(state, drained, holders);
+        try {
+            PlanRequest request =
+                    new PlanRequest(racks(state), targets(state, leaving), leaving, drained.isEmpty(), allowFewerRacks);
+            return new MovePlan(state, assignments, Planner.plan(assignments, request), stranded, sizes);
+        } catch (ImpossiblePlanException e) {
+            throw new CommandException(CommandException.Reason.FAILED, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Metadata omits the topics that the user may not describe. A request by name fails for them, so that a drain cannot miss one. */
+    private static void requireAllVisible(AdminSession session, Set<String> onDisk, Set<String> visible) {
+        List<String> hidden =
+                onDisk.stream().filter(topic -> !visible.contains(topic)).toList();
+        if (!hidden.isEmpty()) {
+            Topics.existing(session, hidden);
+        }
+    }
+
+    private static void checkNodes(ClusterState state, Set<Integer> drained, Set<Integer> holders) {
+        for (int id : drained) {
+            if (!state.nodes().containsKey(id) && !holders.contains(id)) {
+                throw CommandException.failed("There is no node " + id + ". The nodes are "
+                        + state.nodes().keySet() + ".");
+            }
+        }
+        for (int id : holders) {
+            if (drained.isEmpty() && !state.isUp(id) && !state.cordoned().contains(id)) {
+                throw new CommandException(
+                        CommandException.Reason.UNAVAILABLE,
+                        "Node " + id + " has replicas and is down. Start it, or run rowlock cluster drain " + id + ".",
+                        null);
+            }
+        }
+    }
+
+    private static Map<Integer, String> racks(ClusterState state) {
+        return state.nodes().values().stream()
+                .collect(Collectors.toMap(Node::id, node -> Objects.requireNonNullElse(node.rack(), "")));
+    }
+
+    private static Set<Integer> targets(ClusterState state, Set<Integer> leaving) {
+        return state.nodes().keySet().stream()
+                .filter(id -> state.isUp(id)
+                        && !leaving.contains(id)
+                        && !state.cordoned().contains(id))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the running reassignments that can complete, and the planned moves. A planned move replaces a running one. */
+    Collection<Move> remaining(ClusterState now, Collection<Move> planned) {
+        Map<TopicPartition, Move> all = new LinkedHashMap<>(now.ongoing());
+        all.keySet().removeAll(stranded);
+        planned.forEach(move -> all.merge(
+                move.partition(), move, (running, next) -> new Move(next.partition(), running.from(), next.to())));
+        return all.values();
+    }
+
+    /** Describes the plan: its size, optionally each move, and each node before and after. */
+    Row describe(boolean withMoves) {
+        Collection<Move> all = remaining(state, moves);
+        Row row = new Row()
+                .with("partitionsToChange", all.size())
+                .with(
+                        "replicasToCopy",
+                        all.stream().mapToInt(move -> move.added().size()).sum())
+                .with("bytesToCopy", all.stream().mapToLong(this::bytesLeft).sum());
+        if (withMoves) {
+            row.with(
+                    "moves",
+                    all.stream()
+                            .map(move -> describe(move).with("bytes", bytesLeft(move)))
+                            .toList());
+        }
+        return row.with("nodes", describeNodes(all));
+    }
+
+    static Row describe(Move move) {
+        return new Row()
+                .with("topic", move.partition().topic())
+                .with("partition", move.partition().partition())
+                .with("from", move.from())
+                .with("to", move.to());
+    }
+
+    private List<Row> describeNodes(Collection<Move> all) {
+        Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
+        assignments.forEach(each -> replicas.put(each.partition(), each.replicas()));
+        all.forEach(move -> replicas.put(move.partition(), move.from()));
+        NodeCounts before = NodeCounts.of(replicas.values());
+        all.forEach(move -> replicas.put(move.partition(), move.to()));
+        NodeCounts after = NodeCounts.of(replicas.values());
+        Set<Integer> ids = new TreeSet<>(state.nodes().keySet());
+        ids.addAll(before.nodes());
+        return ids.stream()
+                .map(id -> new Row()
+                        .with("node", id)
+                        .with("replicasBefore", before.replicas(id))
+                        .with("replicasAfter", after.replicas(id))
+                        .with("leadersBefore", before.preferred(id))
+                        .with("leadersAfter", after.preferred(id)))
+                .toList();
+    }
+
+    /** Returns the bytes that the move's new replicas still lack. */
+    long bytesLeft(Move move) {
+        Map<Integer, Long> known = sizes.of(move.partition());
+        long size = move.from().stream()
+                .mapToLong(node -> known.getOrDefault(node, 0L))
+                .max()
+                .orElse(0);
+        return move.added().stream()
+                .mapToLong(node -> Math.max(0, size - known.getOrDefault(node, 0L)))
+                .sum();
+    }
+}

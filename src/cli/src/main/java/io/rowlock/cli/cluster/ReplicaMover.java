@@ -1,0 +1,145 @@
+package io.rowlock.cli.cluster;
+
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Units;
+import io.rowlock.admin.plan.Move;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.client.TopicPartition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Carries out plans until one is empty. All state is in the cluster, so the process may end at any time. */
+final class ReplicaMover {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
+
+    private final AdminSession session;
+    private final Terminal terminal;
+    private final Reassignments reassignments;
+    private final long throttle;
+    private final int movesMax;
+
+    private long nextReportNanos = System.nanoTime();
+    private String lastNote = "";
+
+    /** @param throttle in bytes per second, or {@link Long#MAX_VALUE} */
+    ReplicaMover(AdminSession session, Terminal terminal, long throttle, int movesMax) {
+        this.session = session;
+        this.terminal = terminal;
+        this.reassignments = new Reassignments(session);
+        this.throttle = throttle;
+        this.movesMax = movesMax;
+    }
+
+    /**
+     * Moves the partitions, removes the throttle and elects the preferred leaders. Returns the last plan.
+     *
+     * @param planner makes a further plan, which covers the topics that were created in the meantime
+     */
+    MovePlan run(MovePlan first, Supplier<MovePlan> planner) {
+        MovePlan plan = first;
+        do {
+            carryOut(plan);
+            plan = patiently(planner);
+        } while (!plan.remaining(plan.state(), plan.moves()).isEmpty());
+        reassignments.electPreferredLeaders();
+        return plan;
+    }
+
+    private void carryOut(MovePlan plan) {
+        Set<Move> waiting = new LinkedHashSet<>(plan.moves());
+        while (patiently(() -> advance(plan, waiting))) {
+            AdminSession.pause(POLL_INTERVAL);
+        }
+    }
+
+    /** Starts further moves. Returns false if the plan is complete or outdated. */
+    private boolean advance(MovePlan plan, Set<Move> waiting) {
+        ClusterState state = ClusterState.read(session);
+        if (waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()))) {
+            return false;
+        }
+        boolean complete =
+                waiting.isEmpty() && plan.stranded().containsAll(state.ongoing().keySet());
+        long rate = complete ? Long.MAX_VALUE : throttle;
+        if (state.throttle() != rate) {
+            reassignments.throttle(rate);
+        }
+        if (!complete) {
+            report(plan, state, waiting);
+            List<Move> next = select(state, plan.stranded(), waiting);
+            reassignments.start(next);
+            next.forEach(waiting::remove);
+        }
+        return !complete;
+    }
+
+    /** A move that copies nothing, or that replaces a running one, does not count. A move to a node that is down has to wait. */
+    private List<Move> select(ClusterState state, Set<TopicPartition> stranded, Set<Move> waiting) {
+        long free = movesMax
+                - state.ongoing().keySet().stream()
+                        .filter(id -> !stranded.contains(id))
+                        .count();
+        List<Move> next = new ArrayList<>();
+        for (Move move : waiting) {
+            if (move.added().isEmpty() || state.ongoing().containsKey(move.partition())) {
+                next.add(move);
+            } else if (free > 0 && move.to().stream().allMatch(state::isUp)) {
+                next.add(move);
+                free--;
+            }
+        }
+        return next;
+    }
+
+    private void report(MovePlan plan, ClusterState state, Set<Move> waiting) {
+        if (System.nanoTime() - nextReportNanos < 0) {
+            return;
+        }
+        if (!state.ongoing().isEmpty()) {
+            plan.sizes().update(state.live(), state.ongoing().keySet());
+        }
+        Collection<Move> left = plan.remaining(state, waiting);
+        Set<Integer> down = left.stream()
+                .flatMap(move -> move.from().stream().anyMatch(state::isUp) ? move.to().stream() : move.from().stream())
+                .filter(id -> !state.isUp(id))
+                .collect(Collectors.toCollection(TreeSet::new));
+        note(Output.count(left.size(), "partition") + " and "
+                + Units.size(left.stream().mapToLong(plan::bytesLeft).sum()) + " left."
+                + (down.isEmpty() ? "" : " Waiting for the nodes " + down + ", which are down."));
+        nextReportNanos = System.nanoTime() + REPORT_INTERVAL.toNanos();
+    }
+
+    /** Waits without a limit while the cluster is unavailable, because the moves continue when it is back. */
+    private <T> T patiently(Supplier<T> step) {
+        while (true) {
+            try {
+                return step.get();
+            } catch (CommandException e) {
+                if (e.reason() != CommandException.Reason.UNAVAILABLE) {
+                    throw e;
+                }
+                note("Waiting: " + e.getMessage());
+                AdminSession.pause(REPORT_INTERVAL);
+            }
+        }
+    }
+
+    private void note(String line) {
+        if (!line.equals(lastNote)) {
+            terminal.note(line);
+            lastNote = line;
+        }
+    }
+}

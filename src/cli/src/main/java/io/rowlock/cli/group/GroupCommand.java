@@ -1,0 +1,132 @@
+package io.rowlock.cli.group;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.GroupAdmin;
+import io.rowlock.admin.GroupDescription;
+import io.rowlock.admin.OffsetReset;
+import io.rowlock.admin.Offsets;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.admin.GroupMember;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code rowlock group}. */
+@RegisterForReflection
+@Command(name = "group", description = "List, describe and delete groups, and reset their offsets.")
+public final class GroupCommand extends ClientCommand {
+
+    public GroupCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Command(description = "List the groups of all types.")
+    int list() {
+        return run(session -> output().table(session.retrying(() -> listAll(session)), "There are no groups."));
+    }
+
+    private static List<Row> listAll(AdminSession session) {
+        Map<String, GroupAdmin.Listed> groups = new TreeMap<>();
+        AdminSession.requireAll(GroupAdmin.listAll(session, groups));
+        return groups.values().stream()
+                .map(group -> summary(group).with("coordinator", group.coordinator()))
+                .toList();
+    }
+
+    private static Row summary(GroupAdmin.Listed group) {
+        return new Row().with("group", group.id()).with("type", group.type()).with("state", group.state());
+    }
+
+    @Command(description = "Show a group's offsets, lag and members.")
+    int describe(@Parameters(paramLabel = "GROUP", description = "The group.") String id) {
+        return run(session -> {
+            GroupAdmin.Listed listed = new GroupAdmin(session, id).require();
+            GroupDescription group = GroupDescription.read(session, listed);
+            Map<TopicPartition, Long> ends = Offsets.ends(session, group.partitionIds());
+            output().details(summary(listed)
+                    .with("totalLag", group.totalLag(ends))
+                    .with(
+                            "partitions",
+                            group.partitions(ends).stream()
+                                    .map(each -> output().isJson()
+                                            ? row(each).with("beyondEnd", each.beyondEnd())
+                                            : row(each))
+                                    .toList())
+                    .with(
+                            "members",
+                            group.members().stream().map(GroupCommand::row).toList()));
+            for (GroupDescription.Partition each : group.beyondEnd(ends)) {
+                terminal.note("Offset " + each.offset() + " is beyond the end of " + each.id() + ", which is "
+                        + each.endOffset()
+                        + ". The group may skip new records: stop its consumers, and reset the offset.");
+            }
+        });
+    }
+
+    private static Row row(GroupDescription.Partition partition) {
+        return row(partition.id())
+                .with("offset", partition.offset())
+                .with("endOffset", partition.endOffset())
+                .with("lag", partition.lag())
+                .with("members", partition.members());
+    }
+
+    private static Row row(TopicPartition partition) {
+        return new Row().with("topic", partition.topic()).with("partition", partition.partition());
+    }
+
+    private static Row row(GroupMember member) {
+        return new Row()
+                .with("member", member.id())
+                .with("instanceId", member.instanceId())
+                .with("clientId", member.clientId())
+                .with("host", member.host())
+                .with("partitions", member.partitions().size());
+    }
+
+    @Command(description = "Delete a group without members, and its offsets.")
+    int delete(
+            @Parameters(paramLabel = "GROUP", description = "The group.") String id, @Mixin Confirmation confirmation) {
+        return run(session -> {
+            GroupAdmin group = new GroupAdmin(session, id);
+            group.requireNoMembers(group.require().type());
+            confirmation.require(terminal, "Delete the group " + id + " with its offsets?");
+            group.delete();
+            output().done(new Row().with("group", id), "Deleted the group " + id + ".");
+        });
+    }
+
+    @Command(name = "reset-offsets", description = "Set the offsets of a group without members.")
+    int resetOffsets(
+            @Parameters(paramLabel = "GROUP", description = "The group.") String id,
+            @Mixin OffsetResetOptions options,
+            @Mixin Confirmation confirmation) {
+        return run(session -> {
+            OffsetReset reset = new OffsetReset(session, id, options.request());
+            List<Row> changes = reset.changes().stream()
+                    .map(change -> row(change.partition())
+                            .with("oldOffset", change.oldOffset())
+                            .with("newOffset", change.newOffset()))
+                    .toList();
+            if (!options.dryRun) {
+                reset.requireNoMembers();
+                confirmation.require(
+                        terminal,
+                        changes,
+                        "Set " + Output.count(changes.size(), "offset") + " of the "
+                                + (reset.createsGroup() ? "new " : "") + "group " + id + "?");
+                reset.apply();
+            }
+            output().table(changes, "There are no offsets.");
+        });
+    }
+}

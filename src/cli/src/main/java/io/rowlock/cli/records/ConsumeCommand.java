@@ -1,0 +1,235 @@
+package io.rowlock.cli.records;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Offsets;
+import io.rowlock.admin.Position;
+import io.rowlock.admin.Topics;
+import io.rowlock.cli.registry.Registry;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.session.ClientSession;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.client.Consumer;
+import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.GroupConfig;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.IsolationLevel;
+import io.rowlock.client.NotAssignedException;
+import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.OffsetReset;
+import io.rowlock.client.StartOffset;
+import io.rowlock.client.Subscription;
+import io.rowlock.client.TopicPartition;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rowlock consume}. */
+@RegisterForReflection
+@Command(name = "consume", description = "Print the records of a topic.")
+public final class ConsumeCommand extends ClientCommand implements Callable<Integer> {
+
+    private static final int BATCH_RECORDS_MAX = 10_000;
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
+
+    @Parameters(paramLabel = "TOPIC", description = "The topic.")
+    String topic = "";
+
+    @Option(
+            names = {"-o", "--from", "--offset"},
+            paramLabel = "POSITION",
+            description = "Where to start: " + Position.LOCAL_SYNTAX + ". Default: earliest.")
+    String from = "earliest";
+
+    @Option(
+            names = {"-p", "--partition"},
+            paramLabel = "NUMBER",
+            split = ",",
+            description = "Read only these partitions.")
+    @Nullable
+    List<Integer> indexes;
+
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "Join this group, start at its offsets, and commit the printed records.")
+    @Nullable
+    String group;
+
+    @Option(
+            names = {"-e", "--exit"},
+            description = "Exit at the current end of the topic, instead of waiting for records.")
+    boolean exitAtEnd;
+
+    @Option(
+            names = {"-n", "--max-records", "--num"},
+            paramLabel = "COUNT",
+            description = "Exit after this many records.")
+    long recordsMax = Long.MAX_VALUE;
+
+    @Option(
+            names = {"-f", "--format"},
+            paramLabel = "PATTERN",
+            description = RecordFormat.FIELDS + ". Default: '%%s\\n'.")
+    @Nullable
+    String format;
+
+    @Option(names = "--read-committed", description = "Skip aborted transactions, and wait for open ones.")
+    boolean readCommitted;
+
+    @Option(
+            names = {"-d", "--decode", "--use-schema-registry"},
+            description = "Print the keys and values that have a schema as JSON.")
+    boolean decode;
+
+    private boolean hasSuggestedDecoding;
+
+    public ConsumeCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public Integer call() {
+        return runInterruptibly(this::consume);
+    }
+
+    private void consume(ClientSession session) {
+        Position start = Position.parseLocal("--from", from, ZoneId.systemDefault());
+        checkOptions(start);
+        RecordFormat pattern = new RecordFormat(Objects.requireNonNullElse(format, "%s\\n"), terminal.isInteractive());
+        Function<IncomingRecord, PrintedRecord> decoder =
+                decode ? new RecordDecoder(new Registry(session.connection()), terminal)::decode : this::undecoded;
+        List<Topics.Partition> partitions = Topics.select(topic, Topics.of(session, topic), indexes);
+        Map<TopicPartition, Long> ends = exitAtEnd ? Position.LATEST.resolve(session, partitions) : Map.of();
+        Consumer consumer = open(session, start, partitions);
+        try (ClientWarnings warnings = ClientWarnings.printTo(terminal)) {
+            BatchQueue queue = new BatchQueue();
+            consumer.batches(BATCH_RECORDS_MAX).subscribe(queue);
+            queue.request();
+            long left = recordsMax;
+            while (true) {
+                List<IncomingRecord> batch = queue.poll().stream().limit(left).toList();
+                print(batch, decoder, pattern);
+                commit(consumer, batch);
+                left -= batch.size();
+                // Positions come first: they also cover a batch that is still in the queue.
+                if (left == 0 || (exitAtEnd && hasReached(consumer, ends) && queue.isEmpty())) {
+                    return;
+                }
+                if (!batch.isEmpty()) {
+                    queue.request();
+                }
+            }
+        } finally {
+            AdminSession.await(consumer.close(CLOSE_TIMEOUT), "close the consumer");
+        }
+    }
+
+    private void checkOptions(Position start) {
+        if (recordsMax < 1) {
+            throw CommandException.usage("--max-records is " + recordsMax + ": write a number of 1 or more.");
+        }
+        if (format != null && output().isJson()) {
+            throw CommandException.usage("Pass only one of --format and --json.");
+        }
+        if (group != null && (group.isEmpty() || indexes != null)) {
+            throw CommandException.usage("--group needs a name, and cannot be combined with --partition.");
+        }
+        if (group != null && !start.equals(Position.EARLIEST) && !start.equals(Position.LATEST)) {
+            throw CommandException.usage(
+                    "With --group, --from is earliest or latest. For another start, use rowlock group reset-offsets.");
+        }
+    }
+
+    private Consumer open(ClientSession session, Position start, List<Topics.Partition> partitions) {
+        ConsumerConfig config = ConsumerConfig.defaults()
+                .withApiTimeout(session.timeout())
+                .withIsolationLevel(readCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED)
+                .withAutoOffsetReset(start.equals(Position.LATEST) ? OffsetReset.LATEST : OffsetReset.EARLIEST);
+        if (group == null) {
+            Map<TopicPartition, StartOffset> starts = new HashMap<>();
+            Map<TopicPartition, Offsets.Range> ranges = Offsets.allRanges(session, partitions);
+            if (start.isBeyond(ranges.values())) {
+                terminal.note("No partition has reached offset " + start.value() + ", so reading starts at the end."
+                        + " Write a time as in 2026-01-31T08:00:00Z.");
+            }
+            start.resolve(session, partitions).forEach((id, offset) -> starts.put(id, StartOffset.at(offset)));
+            return session.client().consumer(config, Subscription.partitions(starts));
+        }
+        return session.client()
+                .consumer(
+                        config.withGroup(GroupConfig.of(group)).withCommitsResets(true),
+                        Subscription.topics(List.of(topic)));
+    }
+
+    private PrintedRecord undecoded(IncomingRecord record) {
+        byte[] value = record.value();
+        if (!hasSuggestedDecoding
+                && value != null
+                && WireFormat.schemaId(value) > 0
+                && !WireFormat.mayBeNumbers(value)) {
+            hasSuggestedDecoding = true;
+            terminal.note("The values seem to have a schema: pass --decode to print them as JSON.");
+        }
+        return new PrintedRecord(record, null, null);
+    }
+
+    private void print(
+            List<IncomingRecord> batch, Function<IncomingRecord, PrintedRecord> decoder, RecordFormat pattern) {
+        boolean json = output().isJson();
+        for (IncomingRecord each : batch) {
+            PrintedRecord record = decoder.apply(each);
+            if (json) {
+                terminal.write((RecordJson.format(record) + "\n").getBytes(UTF_8));
+            } else {
+                pattern.print(record, terminal);
+            }
+        }
+        terminal.flush();
+    }
+
+    private void commit(Consumer consumer, List<IncomingRecord> batch) {
+        if (group == null || batch.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
+        batch.forEach(record -> offsets.put(record.topicPartition(), OffsetAndMetadata.after(record)));
+        Uni<Void> committed = consumer.commit(offsets)
+                .onFailure(NotAssignedException.class)
+                .invoke(() -> terminal.note("The group has rebalanced, so the last records may be delivered again."))
+                .onFailure(NotAssignedException.class)
+                .recoverWithNull();
+        AdminSession.await(committed, "commit the offsets of the group " + group);
+    }
+
+    /** A member without partitions is done when the other members have committed the ends. */
+    private boolean hasReached(Consumer consumer, Map<TopicPartition, Long> ends) {
+        Set<TopicPartition> assigned = consumer.assignment();
+        if (assigned.isEmpty() && group != null) {
+            Map<TopicPartition, OffsetAndMetadata> committed =
+                    AdminSession.await(consumer.committed(ends.keySet()), "get the offsets of the group " + group);
+            return ends.entrySet().stream()
+                    .allMatch(end -> committed
+                                    .getOrDefault(end.getKey(), OffsetAndMetadata.of(0))
+                                    .offset()
+                            >= end.getValue());
+        }
+        Map<TopicPartition, Long> positions = AdminSession.await(consumer.positions(), "consume");
+        return !assigned.isEmpty()
+                && assigned.stream().allMatch(id -> positions.getOrDefault(id, -1L) >= ends.getOrDefault(id, 0L));
+    }
+}

@@ -1,0 +1,140 @@
+package io.rowlock.cli.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.admin.CommandException;
+import io.rowlock.cli.session.Connection;
+import io.rowlock.client.admin.BrokerAddress;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.StreamTokenizer;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the registry's address, login and trusted certificates from a connection's settings. */
+final class RegistryEndpoint {
+
+    private static final int DEFAULT_KAFKA_PORT = 9092;
+    private static final int DEFAULT_HTTP_PORT = 8080;
+
+    private RegistryEndpoint() {}
+
+    /**
+     * Returns the URL without a final slash. A default exists only where it is safe. With another Kafka port, port 8080 may belong
+     * to another cluster, whose schema ids differ. With security, plain HTTP would expose the password to the network.
+     */
+    static String url(Connection connection) {
+        String url = connection
+                .properties()
+                .getOrDefault(Connection.REGISTRY_URL, "")
+                .strip();
+        if (!url.isEmpty()) {
+            return Connection.registryUrl(url);
+        }
+        BrokerAddress node = BrokerAddress.bootstrap(connection.clientConfig()).get(0);
+        boolean isLocal = node.host().matches("localhost|127\\.0\\.0\\.1|::1");
+        boolean isSecured = !protocol(connection.properties()).equals("PLAINTEXT")
+                || authorization(connection.properties()) != null;
+        if (node.port() != DEFAULT_KAFKA_PORT || (isSecured && !isLocal)) {
+            throw CommandException.usage(
+                    "The schema registry of " + node + " has no default address: pass"
+                            + " --registry-url with the node's HTTP port, as in https://HOST:8443/registry or http://HOST:8080/registry.");
+        }
+        return "http://" + new BrokerAddress(node.host(), DEFAULT_HTTP_PORT) + "/registry";
+    }
+
+    private static String protocol(Map<String, String> properties) {
+        return properties.getOrDefault(Connection.PROTOCOL, "PLAINTEXT").strip().toUpperCase(Locale.ROOT);
+    }
+
+    /** Returns the Authorization header: from the settings of Confluent's serializers, or else from the Kafka login. */
+    static @Nullable String authorization(Map<String, String> properties) {
+        String token = properties.get("bearer.auth.token");
+        if (token != null) {
+            if (!token.strip().matches("[!-~]+")) {
+                throw new IllegalArgumentException("bearer.auth.token is empty, or has a space or control character");
+            }
+            return "Bearer " + token.strip();
+        }
+        String login = properties.get("basic.auth.user.info");
+        if (login == null && protocol(properties).startsWith("SASL")) {
+            Map<String, String> jaas = jaasOptions(properties.getOrDefault(Connection.JAAS_CONFIG, ""));
+            login = jaas.containsKey("password") ? jaas.get("username") + ":" + jaas.get("password") : null;
+        }
+        return login == null ? null : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+    }
+
+    private static Map<String, String> jaasOptions(String entry) {
+        StreamTokenizer tokens = new StreamTokenizer(new StringReader(entry));
+        tokens.slashStarComments(true);
+        tokens.wordChars('_', '_');
+        tokens.wordChars('$', '$');
+        Map<String, String> options = new HashMap<>();
+        try {
+            for (String name = null; tokens.nextToken() != StreamTokenizer.TT_EOF; name = tokens.sval) {
+                if (tokens.ttype == '='
+                        && tokens.nextToken() != StreamTokenizer.TT_EOF
+                        && name != null
+                        && tokens.sval != null) {
+                    options.put(name, tokens.sval);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return options;
+    }
+
+    /** Returns sockets that trust what the Kafka connections trust. */
+    static SSLSocketFactory tlsSockets(Map<String, String> properties) {
+        try {
+            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(trustStore(properties));
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalArgumentException("cannot read the trusted certificates: " + e, e);
+        }
+    }
+
+    /** Returns null for the JVM's certificate authorities. */
+    private static @Nullable KeyStore trustStore(Map<String, String> properties)
+            throws GeneralSecurityException, IOException {
+        String file = properties.getOrDefault("ssl.truststore.location", "").strip();
+        String pem = properties.getOrDefault("ssl.truststore.certificates", "").strip();
+        if (file.isEmpty() && pem.isEmpty()) {
+            return null;
+        }
+        if (!file.isEmpty()
+                && !properties.getOrDefault("ssl.truststore.type", "").strip().equalsIgnoreCase("PEM")) {
+            String password = properties.get("ssl.truststore.password");
+            return KeyStore.getInstance(new File(file), password == null ? null : password.toCharArray());
+        }
+        // A properties file often has the certificates on one line, and an editor may add a byte order mark.
+        String text = (file.isEmpty() ? pem : Files.readString(Path.of(file)))
+                .replaceAll("-----(BEGIN|END) CERTIFICATE-----", "\n$0\n");
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        for (Certificate certificate : CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(text.getBytes(UTF_8)))) {
+            store.setCertificateEntry("trusted-" + store.size(), certificate);
+        }
+        return store;
+    }
+}

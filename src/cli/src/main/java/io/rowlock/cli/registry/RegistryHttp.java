@@ -1,0 +1,120 @@
+package io.rowlock.cli.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.CommandException.Reason;
+import io.rowlock.cli.session.Connection;
+import jakarta.json.JsonObject;
+import jakarta.json.JsonReader;
+import jakarta.json.JsonValue;
+import jakarta.json.spi.JsonProvider;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.StringReader;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.time.Duration;
+import java.util.function.Function;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/** Blocking requests to the registry. Redirects are not followed, because they would pass the login on. */
+final class RegistryHttp {
+
+    private static final String CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
+    private static final int RESPONSE_BYTES_MAX = 32 << 20;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
+
+    private final JsonProvider json = JsonProvider.provider();
+    private final String url;
+    private final @Nullable String authorization;
+    private final @Nullable SSLSocketFactory tls;
+    private final Duration timeout;
+    private boolean hasResponded;
+
+    RegistryHttp(Connection connection) {
+        url = RegistryEndpoint.url(connection);
+        authorization = RegistryEndpoint.authorization(connection.properties());
+        tls = url.startsWith("https:") ? RegistryEndpoint.tlsSockets(connection.properties()) : null;
+        timeout = connection.timeout();
+    }
+
+    /**
+     * Sends a request, and retries it until the timeout. A wrong address fails at once.
+     *
+     * @param body null for a GET request
+     */
+    <T> T send(String path, @Nullable String body, Function<JsonValue, T> reader) throws RegistryException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (true) {
+            try {
+                return exchange(path, body, reader);
+            } catch (RegistryException e) {
+                if (!e.isRetriable() || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+            } catch (IOException e) {
+                if (!hasResponded || System.nanoTime() - deadline > 0) {
+                    throw new CommandException(
+                            e instanceof SSLException ? Reason.DENIED : Reason.UNAVAILABLE,
+                            "Cannot use the schema registry at " + url + ": " + e + ". Check --registry-url"
+                                    + (tls == null ? "." : " and --tls-ca."),
+                            e);
+                }
+            }
+            AdminSession.pause(RETRY_PAUSE);
+        }
+    }
+
+    private <T> T exchange(String path, @Nullable String body, Function<JsonValue, T> reader)
+            throws IOException, RegistryException {
+        HttpURLConnection http = open(path);
+        if (body != null) {
+            http.setRequestProperty("Content-Type", CONTENT_TYPE);
+            http.setDoOutput(true);
+            try (OutputStream out = http.getOutputStream()) {
+                out.write(body.getBytes(UTF_8));
+            }
+        }
+        int status = http.getResponseCode();
+        byte[] response;
+        try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+            response = in == null ? new byte[0] : in.readNBytes(RESPONSE_BYTES_MAX);
+        }
+        hasResponded = true;
+        try (JsonReader parser = json.createReader(new StringReader(new String(response, UTF_8)))) {
+            if (status == HttpURLConnection.HTTP_OK) {
+                return reader.apply(parser.readValue());
+            }
+            JsonObject error = parser.readObject();
+            throw new RegistryException(status, error.getInt("error_code"), error.getString("message"));
+        } catch (RuntimeException notTheRegistrysJson) {
+            throw new CommandException(
+                    status >= 500 ? Reason.UNAVAILABLE : Reason.FAILED,
+                    "The response of " + url + " has status " + status + ", and is not from a schema registry."
+                            + " Check --registry-url: a node's ends with /registry.",
+                    notTheRegistrysJson);
+        }
+    }
+
+    private HttpURLConnection open(String path) throws IOException {
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(url + path).toURL().openConnection();
+        if (http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls);
+        }
+        http.setInstanceFollowRedirects(false);
+        http.setConnectTimeout((int) timeout.toMillis());
+        http.setReadTimeout((int) timeout.toMillis());
+        http.setRequestProperty("Accept", CONTENT_TYPE + ", application/json");
+        if (authorization != null) {
+            http.setRequestProperty("Authorization", authorization);
+        }
+        return http;
+    }
+}

@@ -1,0 +1,70 @@
+package io.rowlock.cli.security;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AclBinding;
+import io.rowlock.admin.Acls;
+import io.rowlock.admin.CommandException;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code rowlock acl}. */
+@RegisterForReflection
+@Command(name = "acl", description = "List, create and delete ACLs.")
+public final class AclCommand extends ClientCommand {
+
+    private static final String NONE = "No ACL matches.";
+
+    public AclCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Command(description = "List the ACLs that match all given options.")
+    int list(@Mixin AclOptions options) {
+        return run(session -> output().table(rows(Acls.find(session, options.filter())), NONE));
+    }
+
+    @Command(description = "Create an ACL for each given resource and operation.")
+    int create(@Mixin AclOptions options) {
+        return run(session -> {
+            List<AclBinding> acls = options.acls();
+            Acls.create(session, acls);
+            output().table(rows(acls), NONE);
+        });
+    }
+
+    @Command(description = "Delete the ACLs that 'list' shows for the same options.")
+    int delete(@Mixin AclOptions options, @Mixin Confirmation confirmation) {
+        return run(session -> {
+            if (!options.namesPrincipalOrResource()) {
+                throw CommandException.usage(
+                        "Select the ACLs with --principal, --topic, --group, --transactional-id or --cluster.");
+            }
+            List<AclBinding> acls = Acls.find(session, options.filter());
+            if (acls.isEmpty()) {
+                throw CommandException.failed(NONE);
+            }
+            confirmation.require(terminal, rows(acls), "Delete " + Output.count(acls.size(), "ACL") + "?");
+            Acls.delete(session, acls);
+            output().table(rows(acls), NONE);
+        });
+    }
+
+    private static List<Row> rows(List<AclBinding> acls) {
+        return acls.stream()
+                .map(acl -> new Row()
+                        .with("principal", acl.principal())
+                        .with("permission", Acls.label(acl.permission()))
+                        .with("operation", Acls.label(acl.operation()))
+                        .with("resourceType", Acls.label(acl.resourceType()))
+                        .with("pattern", Acls.label(acl.patternType()))
+                        .with("name", acl.resourceName())
+                        .with("host", acl.host()))
+                .toList();
+    }
+}

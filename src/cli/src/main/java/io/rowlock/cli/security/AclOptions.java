@@ -1,0 +1,134 @@
+package io.rowlock.cli.security;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AclBinding;
+import io.rowlock.admin.Acls;
+import io.rowlock.admin.CommandException;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that describe new ACLs, or select existing ones. An omitted option selects any value. */
+@RegisterForReflection
+final class AclOptions {
+
+    @Option(
+            names = "--principal",
+            paramLabel = "NAME",
+            description = "Such as User:alice or User:*. 'User:' is optional.")
+    @Nullable
+    String principal;
+
+    @Option(
+            names = {"-o", "--operation"},
+            paramLabel = "NAME",
+            split = ",",
+            description = "Such as read, write, create, describe, describe-configs or all.")
+    List<String> operations = new ArrayList<>();
+
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME",
+            description = "A topic, or '*' for the ACL that covers all; repeatable.")
+    List<String> topics = new ArrayList<>();
+
+    @Option(names = "--group", paramLabel = "NAME", description = "A group; like --topic.")
+    List<String> groups = new ArrayList<>();
+
+    @Option(names = "--transactional-id", paramLabel = "NAME", description = "A transactional id; like --topic.")
+    List<String> transactionalIds = new ArrayList<>();
+
+    @Option(names = "--cluster", description = "The cluster.")
+    boolean cluster;
+
+    @Option(names = "--prefixed", description = "The names are prefixes.")
+    boolean prefixed;
+
+    @Option(
+            names = "--host",
+            paramLabel = "ADDRESS",
+            description = "The client's IP address. A new ACL covers all by default.")
+    @Nullable
+    String host;
+
+    @Option(names = "--deny", description = "Deny the operations, instead of allowing them.")
+    boolean deny;
+
+    private record Resource(ResourceType type, String name) {}
+
+    /** Returns an ACL for each resource and operation. */
+    List<AclBinding> acls() {
+        if (principal == null || operations.isEmpty() || resources().isEmpty()) {
+            throw CommandException.usage(
+                    "An ACL needs --principal, --operation, and --topic, --group, --transactional-id or --cluster.");
+        }
+        List<AclBinding> acls = new ArrayList<>();
+        for (Resource resource : resources()) {
+            for (AclOperation operation : operations()) {
+                acls.add(new AclBinding(
+                        resource.type(),
+                        prefixed && resource.type() != ResourceType.CLUSTER
+                                ? PatternType.PREFIXED
+                                : PatternType.LITERAL,
+                        resource.name(),
+                        qualified(principal),
+                        Objects.requireNonNullElse(host, "*"),
+                        operation,
+                        deny ? Permission.DENY : Permission.ALLOW));
+            }
+        }
+        return acls;
+    }
+
+    Predicate<AclBinding> filter() {
+        List<Resource> resources = resources();
+        List<AclOperation> selected = operations();
+        return acl -> (principal == null || qualified(principal).equals(acl.principal()))
+                && (selected.isEmpty() || selected.contains(acl.operation()))
+                && (resources.isEmpty() || resources.contains(new Resource(acl.resourceType(), acl.resourceName())))
+                && (!prefixed || acl.patternType() == PatternType.PREFIXED)
+                && (host == null || host.equals(acl.host()))
+                && (!deny || acl.permission() == Permission.DENY);
+    }
+
+    boolean namesPrincipalOrResource() {
+        return principal != null || !resources().isEmpty();
+    }
+
+    private static String qualified(String name) {
+        return name.contains(":") ? name : "User:" + name;
+    }
+
+    private List<Resource> resources() {
+        List<Resource> resources = new ArrayList<>();
+        topics.forEach(name -> resources.add(new Resource(ResourceType.TOPIC, name)));
+        groups.forEach(name -> resources.add(new Resource(ResourceType.GROUP, name)));
+        transactionalIds.forEach(name -> resources.add(new Resource(ResourceType.TRANSACTIONAL_ID, name)));
+        if (cluster) {
+            resources.add(new Resource(ResourceType.CLUSTER, "kafka-cluster"));
+        }
+        return resources;
+    }
+
+    private List<AclOperation> operations() {
+        return operations.stream().map(AclOptions::operation).toList();
+    }
+
+    /** Also accepts Kafka's spellings, such as DescribeConfigs and DESCRIBE_CONFIGS. */
+    private static AclOperation operation(String text) {
+        return Stream.of(AclOperation.values())
+                .filter(each -> each.name().replace("_", "").equalsIgnoreCase(text.replaceAll("[-_ ]", "")))
+                .findFirst()
+                .orElseThrow(() -> CommandException.usage("--operation is '" + text + "': write one of "
+                        + Stream.of(AclOperation.values()).map(Acls::label).collect(Collectors.joining(", ")) + "."));
+    }
+}

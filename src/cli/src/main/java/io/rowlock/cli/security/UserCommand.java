@@ -1,0 +1,92 @@
+package io.rowlock.cli.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Users;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.protocol.sasl.ScramAlgorithm;
+import java.util.Arrays;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code rowlock user}. */
+@RegisterForReflection
+@Command(name = "user", description = "List, create and delete users, and set their passwords.")
+public final class UserCommand extends ClientCommand {
+
+    private static final String PASSWORD_SOURCE = "Asks for the password, or reads it from standard input.";
+
+    public UserCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Command(description = "List the users that have a password.")
+    int list() {
+        return run(session -> output().table(
+                        Users.list(session).entrySet().stream()
+                                .map(user -> new Row()
+                                        .with("user", user.getKey())
+                                        .with(
+                                                "mechanisms",
+                                                user.getValue().stream()
+                                                        .map(ScramAlgorithm::mechanismName)
+                                                        .toList()))
+                                .toList(),
+                        "There are no users."));
+    }
+
+    @Command(description = {"Create a user.", PASSWORD_SOURCE})
+    int create(@Parameters(paramLabel = "NAME", description = "The user.") String name) {
+        return run(session -> {
+            Users.requireAbsent(session, name);
+            Users.setPassword(session, name, readPassword(name));
+            output().done(new Row().with("user", name), "Created the user " + name + ".");
+        });
+    }
+
+    @Command(
+            name = "set-password",
+            description = {"Change a user's password.", PASSWORD_SOURCE})
+    int setPassword(@Parameters(paramLabel = "NAME", description = "The user.") String name) {
+        return run(session -> {
+            Users.mechanisms(session, name);
+            Users.setPassword(session, name, readPassword(name));
+            output().done(new Row().with("user", name), "Changed the password of " + name + ".");
+        });
+    }
+
+    @Command(description = "Delete a user. Its ACLs stay.")
+    int delete(
+            @Parameters(paramLabel = "NAME", description = "The user.") String name, @Mixin Confirmation confirmation) {
+        return run(session -> {
+            List<ScramAlgorithm> mechanisms = Users.mechanisms(session, name);
+            confirmation.require(terminal, "Delete the user " + name + "?");
+            Users.delete(session, name, mechanisms);
+            output().done(new Row().with("user", name), "Deleted the user " + name + ".");
+        });
+    }
+
+    private byte[] readPassword(String name) {
+        String typed = terminal.askPassword("New password of " + name + ": ");
+        if (typed != null && !typed.equals(terminal.askPassword("Repeat it: "))) {
+            throw CommandException.usage("The passwords differ.");
+        }
+        byte[] password = typed != null ? typed.getBytes(UTF_8) : terminal.in().next();
+        if (password == null || password.length == 0) {
+            throw CommandException.usage(
+                    "The password is empty: type it at a terminal, or write it to standard input.");
+        }
+        if (!Arrays.equals(new String(password, UTF_8).getBytes(UTF_8), password)) {
+            throw CommandException.usage(
+                    "The password is not UTF-8, so Kafka's clients could not send it: save it as UTF-8.");
+        }
+        return password;
+    }
+}

@@ -1,0 +1,89 @@
+package io.rowlock.cli.session;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.CommandException;
+import io.rowlock.cli.terminal.InterruptOnShutdown;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.protocol.ErrorCode;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/** The base of the commands that talk to a cluster. Its options also apply to their subcommands. */
+@RegisterForReflection
+public abstract class ClientCommand {
+
+    protected final Terminal terminal;
+
+    @Mixin
+    protected ConnectionOptions options = new ConnectionOptions();
+
+    @Option(names = "--json", scope = ScopeType.INHERIT, order = 99, description = "Print JSON instead of text.")
+    boolean json;
+
+    protected ClientCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    protected final Output output() {
+        return new Output(terminal, json);
+    }
+
+    /** Runs the action in a new session, and returns the exit code. */
+    protected final int run(Consumer<ClientSession> action) {
+        return exitCode(() -> {
+            try (ClientSession session = connection().open()) {
+                action.accept(session);
+            }
+        });
+    }
+
+    /** Reads the connection's settings, and may ask for a password. */
+    protected final Connection connection() {
+        return options.resolve(terminal);
+    }
+
+    /** Runs an action that needs no session, and returns the exit code. */
+    protected final int exitCode(Runnable action) {
+        try {
+            action.run();
+            return 0;
+        } catch (CommandException e) {
+            if (e.reason() != CommandException.Reason.OUTPUT_CLOSED) {
+                terminal.note(e.getMessage() + advice(e.error()));
+            }
+            return switch (e.reason()) {
+                case FAILED -> 1;
+                case USAGE -> 2;
+                case UNAVAILABLE -> 3;
+                case DENIED -> 4;
+                case INTERRUPTED -> 130;
+                case OUTPUT_CLOSED -> 141;
+            };
+        }
+    }
+
+    private static String advice(@Nullable ErrorCode error) {
+        if (error == null) {
+            return "";
+        }
+        return switch (error) {
+            case UNKNOWN_TOPIC_OR_PARTITION -> " See rowlock topic list.";
+            case GROUP_ID_NOT_FOUND -> " See rowlock group list.";
+            case TRANSACTIONAL_ID_NOT_FOUND -> " See rowlock transaction list --all.";
+            case RESOURCE_NOT_FOUND -> " See rowlock user list.";
+            case DUPLICATE_RESOURCE -> " See rowlock user set-password.";
+            default -> "";
+        };
+    }
+
+    /** Like {@link #run}, for an action that cleans up after Ctrl-C. */
+    protected final int runInterruptibly(Consumer<ClientSession> action) {
+        try (InterruptOnShutdown signals = new InterruptOnShutdown()) {
+            return run(action);
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package io.rowlock.cli.terminal;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.admin.CommandException;
+import java.io.BufferedInputStream;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.util.Arrays;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads lines of bytes. It drops a byte order mark and the CR of a CRLF, converts UTF-16 to UTF-8, and needs no final newline. A CR
+ * alone ends a line only in text that has no LF.
+ */
+public final class LineReader {
+
+    /** Above the largest record of a producer, even in JSON's longest escapes. */
+    static final int LINE_BYTES_MAX = 8 << 20;
+
+    private static final int SAMPLE_BYTES = 8 << 10;
+    private static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final String UTF_16_MARK = "\ufeff";
+
+    private final BufferedInputStream in;
+    private final Consumer<String> warnings;
+    private @Nullable Reader reader;
+
+    /** Null for bytes, which the reader returns as one character each. */
+    private @Nullable Charset utf16;
+
+    /** Text that was read before its lines turned out to end with CR. */
+    private CharBuffer unread = CharBuffer.allocate(0);
+
+    private boolean endsLinesWithCr;
+    private boolean warned;
+    private long number;
+
+    public LineReader(InputStream in, Consumer<String> warnings) {
+        this.in = new BufferedInputStream(in, SAMPLE_BYTES);
+        this.warnings = warnings;
+    }
+
+    /** Returns the number of the last line read, starting at 1. */
+    public long number() {
+        return number;
+    }
+
+    /** Returns null at the end of the input. */
+    public byte @Nullable [] next() {
+        try {
+            if (reader == null) {
+                reader = open();
+            }
+            number++;
+            String line = readLine(reader);
+            return line == null ? null : encode(trim(line));
+        } catch (CharacterCodingException e) {
+            throw new CommandException(
+                    CommandException.Reason.USAGE, "The input starts as UTF-16, but is not: save it as UTF-8.", e);
+        } catch (IOException e) {
+            throw new CommandException(CommandException.Reason.USAGE, "Cannot read the input: " + e.getMessage(), e);
+        }
+    }
+
+    /** Waits for no more than 2 bytes, so that a slow writer's first line is not held back. */
+    private Reader open() throws IOException {
+        byte[] sample = new byte[SAMPLE_BYTES];
+        in.mark(SAMPLE_BYTES);
+        int length = Math.max(0, in.read(sample));
+        if (length == 1 && sample[0] != '\n') {
+            length += Math.max(0, in.read(sample, 1, sample.length - 1));
+        }
+        in.reset();
+        utf16 = Utf16.detect(Arrays.copyOf(sample, length));
+        return new BufferedReader(new InputStreamReader(in, (utf16 == null ? ISO_8859_1 : utf16).newDecoder()));
+    }
+
+    private @Nullable String readLine(Reader source) throws IOException {
+        StringBuilder line = new StringBuilder();
+        while (line.length() <= LINE_BYTES_MAX) {
+            int next = unread.hasRemaining() ? unread.get() : source.read();
+            if (next == '\n' || (next == '\r' && endsLinesWithCr)) {
+                return line.toString();
+            }
+            if (next < 0) {
+                break;
+            }
+            line.append((char) next);
+        }
+        if (number == 1 && !endsLinesWithCr && line.indexOf("\r") >= 0 && Utf16.isText(line)) {
+            endsLinesWithCr = true;
+            unread = CharBuffer.wrap(line);
+            return readLine(source);
+        }
+        if (line.length() > LINE_BYTES_MAX) {
+            throw CommandException.usage(
+                    "Line " + number + " is longer than 8 MiB: check that the input has one entry per line.");
+        }
+        return line.isEmpty() ? null : line.toString();
+    }
+
+    private String trim(String line) {
+        String mark = utf16 == null ? UTF_8_MARK : UTF_16_MARK;
+        return line.substring(
+                number == 1 && line.startsWith(mark) ? mark.length() : 0,
+                line.length() - (line.endsWith("\r") ? 1 : 0));
+    }
+
+    private byte[] encode(String line) {
+        if (utf16 != null) {
+            return line.getBytes(UTF_8);
+        }
+        byte[] bytes = line.getBytes(ISO_8859_1);
+        if (!warned && !Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes)) {
+            warned = true;
+            warnings.accept("Line " + number + " is not UTF-8, and its bytes are used unchanged. If the input is text,"
+                    + " convert it first, for example with iconv -f latin1 -t utf-8.");
+        }
+        return bytes;
+    }
+}

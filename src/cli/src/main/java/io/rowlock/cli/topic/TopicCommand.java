@@ -1,0 +1,259 @@
+package io.rowlock.cli.topic;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Configs;
+import io.rowlock.admin.Offsets;
+import io.rowlock.admin.RecordDeletion;
+import io.rowlock.admin.TopicChanges;
+import io.rowlock.admin.Topics;
+import io.rowlock.admin.Units;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rowlock topic}. */
+@RegisterForReflection
+@Command(
+        name = "topic",
+        description = "List, describe, create, alter, trim and delete topics.",
+        footer = "%n'topic produce' and 'topic consume' run 'produce' and 'consume'.")
+public final class TopicCommand extends ClientCommand {
+
+    private static final byte SET_ON_THE_TOPIC = 1;
+    private static final byte DEFAULT_VALUE = 5;
+
+    public TopicCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Command(description = "List the topics.")
+    int list() {
+        return run(session -> output().table(
+                        Topics.all(session).entrySet().stream()
+                                .map(topic -> summary(topic.getKey(), topic.getValue()))
+                                .toList(),
+                        "There are no topics."));
+    }
+
+    private static Row summary(String topic, List<Topics.Partition> partitions) {
+        Topics.Summary summary = Topics.Summary.of(partitions);
+        return new Row()
+                .with("topic", topic)
+                .with("partitionCount", summary.partitions())
+                .with("replicationFactor", summary.replicationFactor())
+                .with("leaderless", summary.leaderless())
+                .with("underReplicated", summary.underReplicated());
+    }
+
+    @Command(description = "Show a topic's partitions, offsets and settings.")
+    int describe(
+            @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
+            @Option(names = "--all-configs", description = "Also show the settings that the topic inherits.")
+                    boolean all) {
+        return run(session -> {
+            List<Topics.Partition> partitions = Topics.of(session, topic);
+            Map<TopicPartition, Offsets.Range> ranges = Offsets.ranges(session, partitions, false);
+            List<Row> rows = partitions.stream()
+                    .map(each -> row(each, ranges.get(each.id())))
+                    .toList();
+            output().details(summary(topic, partitions)
+                    .with("partitions", rows)
+                    .with("configs", configs(session, topic, all)));
+        });
+    }
+
+    private static Row row(Topics.Partition partition, Offsets.@Nullable Range range) {
+        return new Row()
+                .with("partition", partition.id().partition())
+                .with("leader", partition.leader())
+                .with("replicas", partition.replicas())
+                .with("isr", partition.isr())
+                .with("startOffset", range == null ? null : range.start())
+                .with("endOffset", range == null ? null : range.end());
+    }
+
+    /** A user who may only read the topic still sees its partitions. */
+    private List<Row> configs(AdminSession session, String topic, boolean all) {
+        try {
+            return Configs.ofTopic(session, topic).describe().stream()
+                    .filter(config -> all || config.configSource() == SET_ON_THE_TOPIC)
+                    .sorted(Comparator.comparing(config -> config.name()))
+                    .map(config -> new Row()
+                            .with("config", config.name())
+                            .with("value", config.value())
+                            .with("source", source(config.configSource())))
+                    .toList();
+        } catch (CommandException e) {
+            if (all || e.reason() != CommandException.Reason.DENIED) {
+                throw e;
+            }
+            terminal.note(String.valueOf(e.getMessage()));
+            return List.of();
+        }
+    }
+
+    private static String source(byte code) {
+        return switch (code) {
+            case SET_ON_THE_TOPIC -> "topic";
+            case DEFAULT_VALUE -> "default";
+            default -> "broker";
+        };
+    }
+
+    @Command(description = "Create topics.")
+    int create(
+            @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "A topic.") List<String> topics,
+            @Option(
+                            names = {"-p", "--partitions"},
+                            paramLabel = "COUNT",
+                            defaultValue = "-1",
+                            description = "Default: the cluster's num.partitions.")
+                    int partitions,
+            @Option(
+                            names = {"-r", "--replication-factor", "--replicas"},
+                            paramLabel = "COUNT",
+                            defaultValue = "-1",
+                            description = "Default: the cluster's default.replication.factor.")
+                    short replicas,
+            @Option(
+                            names = {"-c", "--config", "--topic-config"},
+                            paramLabel = "NAME=VALUE",
+                            description =
+                                    "A topic setting, such as retention.ms=7d or retention.bytes=1GiB; repeatable.")
+                    @Nullable
+                    Map<String, String> configs,
+            @Option(names = "--if-not-exists", description = "Succeed if the topic exists.") boolean mayExist) {
+        Map<String, String> settings = inBaseUnits(configs);
+        return run(session -> {
+            for (String topic : new LinkedHashSet<>(topics)) {
+                boolean created = true;
+                try {
+                    TopicChanges.create(session, topic, partitions, replicas, settings);
+                } catch (CommandException e) {
+                    if (!mayExist || e.error() != ErrorCode.TOPIC_ALREADY_EXISTS) {
+                        throw e;
+                    }
+                    created = false;
+                }
+                output().done(
+                                new Row().with("topic", topic).with("created", created),
+                                created ? "Created the topic " + topic + "." : "The topic " + topic + " exists.");
+            }
+        });
+    }
+
+    private static Map<String, String> inBaseUnits(@Nullable Map<String, String> configs) {
+        Map<String, String> settings = new LinkedHashMap<>(Objects.requireNonNullElse(configs, Map.of()));
+        settings.replaceAll(Units::settingValue);
+        return settings;
+    }
+
+    @Command(description = "Change a topic's settings, or add partitions.")
+    int alter(
+            @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
+            @Option(
+                            names = {"-c", "--config"},
+                            paramLabel = "NAME=VALUE",
+                            description = "Set a setting, such as retention.ms=7d; repeatable.")
+                    @Nullable
+                    Map<String, String> configs,
+            @Option(
+                            names = "--delete-config",
+                            paramLabel = "NAME",
+                            description = "Restore a setting's default; repeatable.")
+                    @Nullable
+                    List<String> deleted,
+            @Option(
+                            names = {"-p", "--partitions"},
+                            paramLabel = "COUNT",
+                            description = "The new number of partitions.")
+                    @Nullable
+                    Integer partitions,
+            @Mixin Confirmation confirmation) {
+        List<IncrementalAlterConfigsRequest.AlterableConfig> changes = new ArrayList<>();
+        inBaseUnits(configs).forEach((name, value) -> changes.add(Configs.Operation.SET.of(name, value)));
+        if (deleted != null) {
+            deleted.forEach(name -> changes.add(Configs.Operation.DELETE.of(name, null)));
+        }
+        return run(session -> {
+            if (changes.isEmpty() && partitions == null) {
+                throw CommandException.usage(
+                        "There is nothing to change: pass --config, --delete-config or --partitions.");
+            }
+            if (partitions != null) {
+                TopicChanges.addPartitions(session, topic, partitions, true);
+                confirmation.require(
+                        terminal,
+                        "More partitions change where keys go, and cannot be removed. Grow " + topic + " to "
+                                + partitions + "?");
+            }
+            if (!changes.isEmpty()) {
+                Configs.ofTopic(session, topic).alter(changes);
+            }
+            if (partitions != null) {
+                TopicChanges.addPartitions(session, topic, partitions, false);
+            }
+            output().done(new Row().with("topic", topic), "Altered the topic " + topic + ".");
+        });
+    }
+
+    @Command(aliases = "trim-prefix", description = "Delete a topic's oldest records.")
+    int trim(
+            @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
+            @Mixin TrimOptions trim,
+            @Mixin Confirmation confirmation) {
+        return run(session -> {
+            List<TrimOptions.Change> changes = trim.plan(session, topic);
+            List<Row> rows = changes.stream()
+                    .map(change -> new Row()
+                            .with("partition", change.partition().id().partition())
+                            .with("oldStartOffset", change.oldStart())
+                            .with("newStartOffset", change.newStart()))
+                    .toList();
+            if (!trim.dryRun && !changes.isEmpty()) {
+                confirmation.require(
+                        terminal, rows, "Delete the records of " + topic + " before the new start offsets?");
+                RecordDeletion.deleteBefore(
+                        session,
+                        changes.stream()
+                                .collect(
+                                        Collectors.toMap(TrimOptions.Change::partition, TrimOptions.Change::newStart)));
+            }
+            output().table(rows, "There are no records before that position.");
+        });
+    }
+
+    @Command(description = "Delete topics and their records.")
+    int delete(
+            @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "A topic.") List<String> topics,
+            @Mixin Confirmation confirmation) {
+        return run(session -> {
+            Set<String> names = Topics.named(session, topics).keySet();
+            confirmation.require(terminal, "Delete " + String.join(", ", names) + " with all records?");
+            for (String name : names) {
+                TopicChanges.delete(session, name);
+                output().done(new Row().with("topic", name), "Deleted the topic " + name + ".");
+            }
+        });
+    }
+}

@@ -1,0 +1,109 @@
+package io.rowlock.cli.transaction;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Transactions;
+import io.rowlock.admin.Transactions.Transaction;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.client.TopicPartition;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code rowlock transaction}. */
+@RegisterForReflection
+@Command(name = "transaction", description = "List, describe and abort transactions.")
+public final class TransactionCommand extends ClientCommand {
+
+    public TransactionCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Command(description = "List the open transactions, oldest first.")
+    int list(
+            @Option(
+                            names = {"-t", "--topic"},
+                            paramLabel = "TOPIC",
+                            description = "Only those that write to this topic.")
+                    @Nullable
+                    String topic,
+            @Option(names = "--all", description = "Also list the transactional ids without an open transaction.")
+                    boolean all) {
+        return run(session -> output().table(
+                        Transactions.list(session, all).stream()
+                                .filter(each -> topic == null || topics(each).contains(topic))
+                                .map(TransactionCommand::overview)
+                                .toList(),
+                        all ? "There are no transactional ids." : "There are no open transactions."));
+    }
+
+    private static List<String> topics(Transaction transaction) {
+        return transaction.partitions().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .toList();
+    }
+
+    private static Row overview(Transaction transaction) {
+        return summary(transaction).with("topics", topics(transaction));
+    }
+
+    private static Row summary(Transaction transaction) {
+        return new Row()
+                .with("transactionalId", transaction.id())
+                .with("state", transaction.state())
+                .with(
+                        "ageMs",
+                        transaction.isOpen()
+                                ? Math.max(0, System.currentTimeMillis() - transaction.startTimeMs())
+                                : null)
+                .with("timeoutMs", transaction.timeoutMs())
+                .with("coordinator", transaction.coordinator());
+    }
+
+    @Command(description = "Show the producer and the partitions of a transactional id.")
+    int describe(@Parameters(paramLabel = "ID", description = "The transactional id.") String id) {
+        return run(session -> {
+            Transaction transaction = Transactions.describe(session, id);
+            output().details(summary(transaction)
+                    .with("startTime", transaction.isOpen() ? Instant.ofEpochMilli(transaction.startTimeMs()) : null)
+                    .with("producerId", transaction.producerId())
+                    .with("producerEpoch", transaction.producerEpoch())
+                    .with(
+                            "partitions",
+                            transaction.partitions().stream()
+                                    .map(each -> new Row()
+                                            .with("topic", each.topic())
+                                            .with("partition", each.partition()))
+                                    .toList()));
+        });
+    }
+
+    @Command(description = "Abort an ongoing transaction, and fence its producer.")
+    int abort(
+            @Parameters(paramLabel = "ID", description = "The transactional id.") String id,
+            @Mixin Confirmation confirmation) {
+        return run(session -> {
+            Transaction transaction = Transactions.describe(session, id);
+            if (!transaction.isOngoing()) {
+                throw CommandException.failed("The transactional id " + id
+                        + " has no ongoing transaction: its state is " + transaction.state() + ".");
+            }
+            confirmation.require(
+                    terminal,
+                    List.of(overview(transaction)),
+                    "Discard the records of this transaction, and fence its producer?");
+            Transactions.abort(session, transaction);
+            output().done(
+                            new Row().with("transactionalId", id),
+                            "Aborted the transaction of " + id + ", and fenced its producer.");
+        });
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code transaction} command. */
+@NullMarked
+package io.rowlock.cli.transaction;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,56 @@
+package io.rowlock.cli.registry;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.cli.session.Connection;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RegistryEndpointTest {
+
+    private static String url(String servers, String protocol) {
+        return RegistryEndpoint.url(new Connection(
+                Map.of(Connection.BOOTSTRAP_SERVERS, servers, Connection.PROTOCOL, protocol), Duration.ofSeconds(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'a.example:9092,b.example:9092', PLAINTEXT, http://a.example:8080/registry",
+        "[::1]:9092, SASL_PLAINTEXT, http://[::1]:8080/registry"
+    })
+    void theDefaultIsOnTheFirstBootstrapServer(String servers, String protocol, String url) {
+        assertThat(url(servers, protocol)).isEqualTo(url);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"localhost:9093, PLAINTEXT", "a.example:9092, SASL_PLAINTEXT", "a.example:9092, SSL"})
+    void hasNoDefaultThatCouldBeAnotherClusterOrExposeALogin(String servers, String protocol) {
+        assertThatThrownBy(() -> url(servers, protocol)).hasMessageContaining("pass --registry-url");
+    }
+
+    @Test
+    void logsInAsTheKafkaUserUnlessTheRegistryHasItsOwnLogin() {
+        Map<String, String> properties = new HashMap<>(Map.of(
+                Connection.JAAS_CONFIG,
+                "a.b.ScramLoginModule required password = \"p\u00e4 \\\"username=x\\\\\" username=ada_1;"));
+        assertThat(RegistryEndpoint.authorization(properties)).isNull();
+
+        properties.put(Connection.PROTOCOL, "sasl_ssl");
+        assertThat(RegistryEndpoint.authorization(properties)).isEqualTo(basic("ada_1:p\u00e4 \"username=x\\"));
+        properties.put("basic.auth.user.info", "bob:other");
+        assertThat(RegistryEndpoint.authorization(properties)).isEqualTo(basic("bob:other"));
+        properties.put("bearer.auth.token", "a.b.c");
+        assertThat(RegistryEndpoint.authorization(properties)).isEqualTo("Bearer a.b.c");
+    }
+
+    private static String basic(String login) {
+        return "Basic " + Base64.getEncoder().encodeToString(login.getBytes(UTF_8));
+    }
+}

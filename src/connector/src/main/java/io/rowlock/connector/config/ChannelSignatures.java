@@ -1,0 +1,134 @@
+package io.rowlock.connector.config;
+
+import io.rowlock.connector.Record;
+import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
+import io.smallrye.reactive.messaging.keyed.Keyed;
+import io.smallrye.reactive.messaging.keyed.KeyedMulti;
+import jakarta.enterprise.inject.Any;
+import jakarta.enterprise.inject.spi.Bean;
+import jakarta.enterprise.inject.spi.BeanManager;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the methods and injection points that use a channel, and their generic types. The runtime passes only the raw
+ * class to a converter: {@link Record} for a {@code Record<Integer, Order>}. Thread-safe.
+ */
+public final class ChannelSignatures {
+
+    private final BeanManager beans;
+    private final Map<String, Type> completed = new ConcurrentHashMap<>();
+
+    public ChannelSignatures(BeanManager beans) {
+        this.beans = beans;
+    }
+
+    /**
+     * Returns {@code wanted} with the type arguments from the channel's method, or unchanged if it needs none or no
+     * method matches.
+     */
+    public Type genericType(String channel, Type wanted) {
+        return wanted instanceof Class<?> type && type.getTypeParameters().length > 0
+                ? completed.computeIfAbsent(channel + " " + type.getName(), any -> {
+                    Parameter parameter = find(channel, type);
+                    return parameter == null ? type : parameter.getParameterizedType();
+                })
+                : wanted;
+    }
+
+    /** Returns the extractor that the channel's method selects with {@link Keyed}, or null. */
+    public @Nullable Class<? extends KeyValueExtractor> extractor(String channel) {
+        Parameter parameter = find(channel, KeyedMulti.class);
+        Keyed keyed = parameter == null ? null : parameter.getAnnotation(Keyed.class);
+        return keyed == null ? null : keyed.value();
+    }
+
+    /** The methods that read a channel. */
+    public List<Method> incomingMethods(String channel) {
+        String name = TopicSelection.baseChannelName(channel);
+        return methods(method -> Arrays.stream(method.getAnnotationsByType(Incoming.class))
+                .anyMatch(incoming -> incoming.value().equals(name)));
+    }
+
+    /** The methods that write to a channel. */
+    public List<Method> outgoingMethods(String channel) {
+        return methods(method -> Arrays.stream(method.getAnnotationsByType(Outgoing.class))
+                .anyMatch(outgoing -> outgoing.value().equals(channel)));
+    }
+
+    private List<Method> methods(Predicate<Method> wanted) {
+        return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
+                .flatMap(bean -> members(bean.getBeanClass()::getDeclaredMethods))
+                .filter(method -> !method.isBridge())
+                .filter(wanted)
+                .distinct()
+                .toList();
+    }
+
+    /** The types through which methods and injection points receive the messages of a channel. */
+    public List<Type> consumedTypes(String channel) {
+        List<Type> types = new ArrayList<>(injectedTypes(TopicSelection.baseChannelName(channel)));
+        for (Method method : incomingMethods(channel)) {
+            types.addAll(List.of(method.getGenericParameterTypes()));
+            // A method without parameters returns a subscriber or a processor.
+            if (method.getParameterCount() == 0
+                    && method.getGenericReturnType() instanceof ParameterizedType returned) {
+                types.add(returned.getActualTypeArguments()[0]);
+            }
+        }
+        return types;
+    }
+
+    /** The types of the fields and constructor parameters into which a channel is injected. */
+    public List<Type> injectedTypes(String channel) {
+        List<Type> types = new ArrayList<>();
+        for (Bean<?> bean : beans.getBeans(Object.class, Any.Literal.INSTANCE)) {
+            Class<?> type = bean.getBeanClass();
+            members(type::getDeclaredFields)
+                    .filter(field -> isChannel(field, channel))
+                    .forEach(field -> types.add(field.getGenericType()));
+            members(type::getDeclaredConstructors)
+                    .flatMap(constructor -> Arrays.stream(constructor.getParameters()))
+                    .filter(parameter -> isChannel(parameter, channel))
+                    .forEach(parameter -> types.add(parameter.getParameterizedType()));
+        }
+        return types;
+    }
+
+    private static boolean isChannel(AnnotatedElement element, String channel) {
+        Channel annotation = element.getAnnotation(Channel.class);
+        return annotation != null && annotation.value().equals(channel);
+    }
+
+    private @Nullable Parameter find(String channel, Class<?> wanted) {
+        return incomingMethods(channel).stream()
+                .flatMap(method -> Arrays.stream(method.getParameters()))
+                .filter(parameter ->
+                        parameter.getType() == wanted && parameter.getParameterizedType() instanceof ParameterizedType)
+                .findFirst()
+                .orElse(null);
+    }
+
+    private static <T> Stream<T> members(Supplier<T[]> declared) {
+        try {
+            return Arrays.stream(declared.get());
+        } catch (LinkageError optionalDependencyMissing) {
+            return Stream.empty();
+        }
+    }
+}

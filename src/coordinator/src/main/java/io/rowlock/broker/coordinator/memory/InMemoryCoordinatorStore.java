@@ -1,0 +1,438 @@
+package io.rowlock.broker.coordinator.memory;
+
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
+import io.rowlock.broker.coordinator.store.WriteValidator;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
+import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
+import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.coordinator.store.group.GroupWrite;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.group.StoredGroup;
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
+import io.rowlock.broker.coordinator.store.slot.SlotGrant;
+import io.rowlock.broker.coordinator.store.slot.SlotHolder;
+import io.rowlock.broker.coordinator.store.transaction.PendingOffset;
+import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
+import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
+import io.rowlock.ports.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link CoordinatorStore} in memory, for tests and embedded brokers. It meets the whole contract except durability. The
+ * nodes of one process share an instance. Calls complete at once, on the caller's thread.
+ */
+public final class InMemoryCoordinatorStore implements CoordinatorStore {
+
+    /**
+     * The state that an embedded broker persists: everything except members and slot holders.
+     *
+     * @param lastEpoch the highest slot epoch. Coordinator epochs derive from it, so it must not fall at a restart
+     */
+    public record Contents(
+            List<OffsetCommit> offsets,
+            List<TransactionSnapshot> transactions,
+            List<PendingOffset> pending,
+            long lastEpoch) {}
+
+    private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
+
+    private record Group(StoredGroup snapshot, long phaseSinceNanos) {}
+
+    private record StoredOffset(
+            CommittedOffset offset,
+            long committedAtNanos,
+            @Nullable Duration retention) {}
+
+    private final InMemoryMetadataStore metadata;
+    private final Clock clock;
+    private final Map<Integer, Slot> slots = new HashMap<>();
+    private final Map<String, Group> groups = new TreeMap<>();
+    private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
+    private final InMemoryTransactionStore transactions;
+    private final InMemoryShareStateStore shares = new InMemoryShareStateStore(this);
+    private int slotCount = CoordinatorSlots.COUNT;
+    private long lastEpoch;
+    /** The floor at the previous call. A higher one shows a new timeline. */
+    private long producerIdFloor;
+
+    /** @param metadata the same cluster's metadata, which says which topics exist and which nodes are alive */
+    public InMemoryCoordinatorStore(InMemoryMetadataStore metadata, Clock clock) {
+        this.metadata = metadata;
+        this.clock = clock;
+        this.transactions = new InMemoryTransactionStore(this, metadata, clock);
+    }
+
+    /** Copies this store and its metadata store. Running the result restores both. */
+    public synchronized Runnable backUp() {
+        followTimeline();
+        Runnable restoreMetadata = metadata.backUp();
+        InMemoryCoordinatorStore copy = new InMemoryCoordinatorStore(metadata, clock);
+        copy.copyFrom(this);
+        return () -> {
+            synchronized (this) {
+                restoreMetadata.run();
+                copyFrom(copy);
+            }
+        };
+    }
+
+    private void copyFrom(InMemoryCoordinatorStore other) {
+        slots.clear();
+        slots.putAll(other.slots);
+        groups.clear();
+        groups.putAll(other.groups);
+        offsets.clear();
+        other.offsets.forEach((id, ofGroup) -> offsets.put(id, new HashMap<>(ofGroup)));
+        transactions.copyFrom(other.transactions);
+        shares.copyFrom(other.shares);
+        slotCount = other.slotCount;
+        lastEpoch = other.lastEpoch;
+        producerIdFloor = other.producerIdFloor;
+    }
+
+    /** Frees all slots and retires all transactional ids after the start of a timeline, as PostgreSQL does during it. */
+    private void followTimeline() {
+        long floor = metadata.producerIdFloor();
+        if (floor > producerIdFloor) {
+            lastEpoch += RollbackCheck.MARGIN;
+            Slot free = new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch));
+            CoordinatorSlots.all(slotCount).forEach(number -> slots.put(number, free));
+            transactions.onTimelineStarted();
+        }
+        producerIdFloor = floor;
+    }
+
+    public synchronized Contents contents() {
+        List<OffsetCommit> all = new ArrayList<>();
+        for (String id : groups.keySet()) {
+            for (CommittedOffset offset : fetch(new CommittedOffsetQuery(id, null))) {
+                OffsetKey key = new OffsetKey(id, offset.topicId(), offset.partition());
+                all.add(new OffsetCommit(key, offset.offset(), offset.leaderEpoch(), offset.metadata(), null));
+            }
+        }
+        return new Contents(all, transactions.all(), transactions.pending().toList(), lastEpoch);
+    }
+
+    /** Fills a new store. */
+    public synchronized void restore(Contents contents) {
+        contents.offsets().forEach(this::storeOffset);
+        transactions.restore(contents.transactions(), contents.pending());
+        lastEpoch = contents.lastEpoch();
+    }
+
+    @Override
+    public InMemoryShareStateStore shares() {
+        return shares;
+    }
+
+    @Override
+    public TransactionStore transactions() {
+        return transactions;
+    }
+
+    @Override
+    public CompletionStage<List<SlotHolder>> slotHolders() {
+        return inTransaction(
+                () -> CoordinatorSlots.all(slotCount).mapToObj(this::holder).toList());
+    }
+
+    @Override
+    public CompletionStage<Void> splitSlots(int count) {
+        return inTransaction(() -> count > slotCount && split(count)).thenAccept(split -> {});
+    }
+
+    private boolean split(int count) {
+        List<SlotHolder> before =
+                CoordinatorSlots.all(slotCount).mapToObj(this::holder).toList();
+        lastEpoch++;
+        slots.clear();
+        slotCount = count;
+        CoordinatorSlots.all(count).forEach(number -> {
+            SlotHolder parent = before.get(number % before.size());
+            slots.put(number, new Slot(parent.nodeId(), parent.brokerEpoch(), new SlotGrant(lastEpoch, lastEpoch)));
+        });
+        return true;
+    }
+
+    private SlotHolder holder(int number) {
+        Slot slot = slots.get(number);
+        if (slot == null) {
+            return new SlotHolder(SlotHolder.NO_NODE, 0, 0, false);
+        }
+        boolean leaseExpired = slot.nodeId() != SlotHolder.NO_NODE && !metadata.isAlive(slot.nodeId());
+        return new SlotHolder(slot.nodeId(), slot.brokerEpoch(), slot.grant().epoch(), leaseExpired);
+    }
+
+    @Override
+    public CompletionStage<Map<Integer, SlotGrant>> acquireSlots(int nodeId, long brokerEpoch) {
+        return inTransaction(
+                () -> take(nodeId, brokerEpoch, number -> holder(number).nodeId() == nodeId));
+    }
+
+    @Override
+    public CompletionStage<Map<Integer, SlotGrant>> takeSlots(
+            int nodeId, long brokerEpoch, Map<Integer, Long> seen, boolean waitForLocks) {
+        return inTransaction(() -> take(
+                nodeId,
+                brokerEpoch,
+                number -> Objects.equals(seen.get(number), holder(number).epoch())));
+    }
+
+    private Map<Integer, SlotGrant> take(int nodeId, long brokerEpoch, IntPredicate wanted) {
+        Map<Integer, SlotGrant> taken = new HashMap<>();
+        if (!metadata.isCurrent(nodeId, brokerEpoch)) {
+            return taken;
+        }
+        for (int number : CoordinatorSlots.all(slotCount).toArray()) {
+            if (wanted.test(number)) {
+                Slot slot = slots.get(number);
+                lastEpoch++;
+                long since = slot != null && slot.nodeId() == nodeId && slot.brokerEpoch() == brokerEpoch
+                        ? slot.grant().since()
+                        : lastEpoch;
+                SlotGrant grant = new SlotGrant(lastEpoch, since);
+                slots.put(number, new Slot(nodeId, brokerEpoch, grant));
+                taken.put(number, grant);
+            }
+        }
+        return taken;
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> releaseSlots(Map<Integer, Long> held) {
+        return inTransaction(() -> {
+            Set<Integer> released = new HashSet<>(held.keySet());
+            released.removeAll(lost(held));
+            for (int number : released) {
+                lastEpoch++;
+                slots.put(number, new Slot(SlotHolder.NO_NODE, 0, new SlotGrant(lastEpoch, lastEpoch)));
+            }
+            return released;
+        });
+    }
+
+    @Override
+    public CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> wanted) {
+        return inTransaction(() -> groups.values().stream()
+                .map(Group::snapshot)
+                .filter(group -> wanted.contains(CoordinatorSlots.of(group.groupId(), wanted)))
+                .toList());
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> given) {
+        return inTransaction(() -> {
+            WriteValidator.checkGroups(held, given);
+            Set<Integer> lost = lost(held);
+            for (GroupWrite group : given) {
+                if (!lost.contains(CoordinatorSlots.of(group.groupId(), lost))) {
+                    put(group);
+                }
+            }
+            return lost;
+        });
+    }
+
+    void put(GroupWrite write) {
+        Group before = groups.get(write.groupId());
+        StoredGroup group = write instanceof EpochGroupWrite changes
+                ? changes.applyTo(before == null ? null : before.snapshot())
+                : (GroupSnapshot) write;
+        long since = before != null && before.snapshot().stateName().equals(group.stateName())
+                ? before.phaseSinceNanos()
+                : clock.monotonicNanos();
+        groups.put(group.groupId(), new Group(group, since));
+    }
+
+    @Override
+    public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
+        return inTransaction(() -> {
+            Set<Integer> lost = lost(held);
+            Set<UUID> missing = new HashSet<>();
+            for (OffsetCommit commit : WriteValidator.lastPerKey(held, commits)) {
+                if (lost.contains(CoordinatorSlots.of(commit.key().groupId(), lost))) {
+                    continue;
+                }
+                if (storeOffset(commit)) {
+                    transactions.onCommitted(commit.key());
+                } else {
+                    missing.add(commit.key().topicId());
+                }
+            }
+            return new CommitResult(lost, missing);
+        });
+    }
+
+    void createIfAbsent(String groupId) {
+        if (!groups.containsKey(groupId)) {
+            put(GroupSnapshot.empty(groupId));
+        }
+    }
+
+    boolean hasTopic(UUID topicId) {
+        return metadata.topicName(topicId) != null;
+    }
+
+    /** Returns false if there is no such topic. */
+    private boolean storeOffset(OffsetCommit commit) {
+        return storeOffset(commit, clock.monotonicNanos());
+    }
+
+    /** @param acceptedAtNanos the start of the offset's retention */
+    boolean storeOffset(OffsetCommit commit, long acceptedAtNanos) {
+        OffsetKey key = commit.key();
+        createIfAbsent(key.groupId());
+        if (!hasTopic(key.topicId())) {
+            return false;
+        }
+        CommittedOffset offset = new CommittedOffset(
+                key.topicId(), key.partition(), commit.offset(), commit.leaderEpoch(), commit.metadata());
+        offsets.computeIfAbsent(key.groupId(), id -> new HashMap<>())
+                .put(key, new StoredOffset(offset, acceptedAtNanos, commit.retention()));
+        return true;
+    }
+
+    @Override
+    public CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<CommittedOffsetQuery> queries) {
+        return inTransaction(() -> queries.stream().map(this::fetch).toList());
+    }
+
+    private List<CommittedOffset> fetch(CommittedOffsetQuery query) {
+        List<CommittedOffset> found = new ArrayList<>();
+        for (StoredOffset stored :
+                offsets.getOrDefault(query.groupId(), Map.of()).values()) {
+            CommittedOffset offset = stored.offset();
+            if (query.selects(offset.topicId()) && hasTopic(offset.topicId())) {
+                found.add(offset);
+            }
+        }
+        if (query.withPending()) {
+            transactions
+                    .pendingOf(query.groupId())
+                    .map(OffsetCommit::key)
+                    .filter(key -> query.selects(key.topicId()))
+                    .distinct()
+                    .forEach(key -> found.add(CommittedOffset.pending(key.topicId(), key.partition())));
+        }
+        return found;
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> deleteOffsets(Map<Integer, Long> held, List<OffsetKey> keys) {
+        return inTransaction(() -> {
+            keys.forEach(key -> WriteValidator.checkGroup(held, key.groupId()));
+            Set<Integer> lost = lost(held);
+            for (OffsetKey key : keys) {
+                if (!lost.contains(CoordinatorSlots.of(key.groupId(), lost))) {
+                    offsets.getOrDefault(key.groupId(), new HashMap<>()).remove(key);
+                    transactions.deletePending(key::equals);
+                }
+            }
+            return lost;
+        });
+    }
+
+    @Override
+    public CompletionStage<Set<Integer>> deleteGroups(Map<Integer, Long> held, Set<String> groupIds) {
+        return inTransaction(() -> {
+            groupIds.forEach(id -> WriteValidator.checkGroup(held, id));
+            Set<Integer> lost = lost(held);
+            for (String id : groupIds) {
+                if (!lost.contains(CoordinatorSlots.of(id, lost))) {
+                    groups.remove(id);
+                    offsets.remove(id);
+                    transactions.deletePending(key -> key.groupId().equals(id));
+                }
+            }
+            return lost;
+        });
+    }
+
+    @Override
+    public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+        return inTransaction(() -> {
+            Set<Integer> lost = lost(held);
+            Set<String> deleted = new HashSet<>();
+            for (Group group : List.copyOf(groups.values())) {
+                String id = group.snapshot().groupId();
+                int slot = CoordinatorSlots.of(id, held.keySet());
+                if (!held.containsKey(slot) || lost.contains(slot)) {
+                    continue;
+                }
+                Map<OffsetKey, StoredOffset> ofGroup = offsets.getOrDefault(id, new HashMap<>());
+                ofGroup.entrySet()
+                        .removeIf(each -> hasExpired(group, each.getValue(), retention)
+                                && !transactions.hasPending(each.getKey()));
+                if (ofGroup.isEmpty()
+                        && group.snapshot().isEmpty()
+                        && group.snapshot().type() != GroupType.SHARE
+                        && transactions.pendingOf(id).findAny().isEmpty()) {
+                    groups.remove(id);
+                    offsets.remove(id);
+                    deleted.add(id);
+                }
+            }
+            return deleted;
+        });
+    }
+
+    private boolean hasExpired(Group group, StoredOffset stored, Duration nodesRetention) {
+        String topic = metadata.topicName(stored.offset().topicId());
+        if (topic == null) {
+            return true;
+        }
+        Duration retention = stored.retention() == null ? nodesRetention : stored.retention();
+        StoredGroup snapshot = group.snapshot();
+        Set<String> subscribed = snapshot.subscribedTopics();
+        return hasElapsed(stored.committedAtNanos(), retention)
+                && (snapshot.isEmpty()
+                        ? snapshot.protocolType() == null || hasElapsed(group.phaseSinceNanos(), retention)
+                        : snapshot.isStable() && subscribed != null && !subscribed.contains(topic));
+    }
+
+    private boolean hasElapsed(long sinceNanos, Duration time) {
+        return Duration.ofNanos(clock.monotonicNanos() - sinceNanos).compareTo(time) >= 0;
+    }
+
+    Set<Integer> lost(Map<Integer, Long> held) {
+        Set<Integer> lost = new HashSet<>();
+        held.forEach((number, epoch) -> {
+            Slot slot = slots.get(number);
+            if (slot == null || slot.grant().epoch() != epoch) {
+                lost.add(number);
+            }
+        });
+        return lost;
+    }
+
+    /** Runs a transaction with exclusive access to the state. */
+    <T> CompletionStage<T> inTransaction(Supplier<T> transaction) {
+        try {
+            synchronized (this) {
+                followTimeline();
+                return CompletableFuture.completedFuture(transaction.get());
+            }
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+}

@@ -1,0 +1,203 @@
+package io.rowlock.broker.share.deadletter;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.partition.InternalBatch;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.broker.share.records.DeadLetter;
+import io.rowlock.net.BoundedLog;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DeadLetterAppendRequest;
+import io.rowlock.protocol.message.DeadLetterAppendResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Writes dead letters with {@code acks=all}. A repeated write can duplicate them. Thread-safe and non-blocking. */
+public final class DeadLetterWriter {
+    /** The level of {@code share.version} at which every node serves DeadLetterAppend. */
+    private static final int FEATURE_LEVEL = 2;
+
+    private static final Duration REQUEST_TIMEOUT = DeadLetterAppendService.REPLICATION_TIMEOUT.plusSeconds(5);
+    private static final int BATCH_BYTES_MAX = 16 << 20;
+
+    /** A dead letter adds headers to its record, so the limit of the source topic would not suffice. */
+    private static final Map<String, String> TOPIC_CONFIGS = Map.of(
+            TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(),
+            "true",
+            "message.timestamp.type",
+            "CreateTime",
+            "max.message.bytes",
+            Integer.toString(BATCH_BYTES_MAX));
+
+    /**
+     * The broker's services. All are thread-safe.
+     *
+     * @param settings resolves a topic's settings
+     * @param createTopic creates a topic with these configs, and completes with the reason if it is rejected, by name
+     * @param readers runs blocking disk reads
+     */
+    public record Environment(
+            Supplier<MetadataImage> image,
+            Function<TopicInfo, PartitionSettings> settings,
+            BiFunction<String, Map<String, String>, CompletionStage<Map<String, String>>> createTopic,
+            PeerRequests peers,
+            Executor readers,
+            Clock clock) {}
+
+    private record Job(
+            String groupId, GroupSettings.DeadLetters settings, Partition source, List<DeadLetter> letters) {}
+
+    private final Environment environment;
+    private final BoundedLog log;
+    private final LongAdder written = new LongAdder();
+    private final LongAdder failures = new LongAdder();
+
+    public DeadLetterWriter(Environment environment) {
+        this.environment = environment;
+        this.log = new BoundedLog(
+                System.getLogger(DeadLetterWriter.class.getName()), environment.clock(), 5, Duration.ofMinutes(1));
+    }
+
+    public boolean isEnabled(GroupSettings.DeadLetters settings) {
+        return settings.topic() != null
+                && FeatureLevels.finalizedIn(environment.image().get()).level(Feature.SHARE_GROUPS.featureName())
+                        >= FEATURE_LEVEL;
+    }
+
+    /**
+     * Writes the first letters, as many as fit into one batch. Completes with the number that may be archived: 0 after a failure,
+     * and all if the group no longer has a dead-letter topic.
+     */
+    public CompletionStage<Integer> write(
+            String groupId, GroupSettings.DeadLetters settings, Partition source, List<DeadLetter> letters) {
+        if (!isEnabled(settings)) {
+            return CompletableFuture.completedFuture(letters.size());
+        }
+        Job job = new Job(groupId, settings, source, letters);
+        return Stages.call(() -> topic(settings).thenComposeAsync(topic -> send(job, topic), environment.readers()))
+                .exceptionally(failure -> {
+                    failures.increment();
+                    log.log(
+                            System.Logger.Level.WARNING,
+                            () -> "Share group " + groupId + " cannot write to its dead-letter topic "
+                                    + settings.topic()
+                                    + ", and cannot get past offset "
+                                    + letters.get(0).offset() + " of " + source
+                                    + ": " + OutageLogger.reason(failure));
+                    return 0;
+                });
+    }
+
+    private CompletionStage<TopicInfo> topic(GroupSettings.DeadLetters settings) {
+        String name = Objects.requireNonNull(settings.topic());
+        if (!name.startsWith(settings.requiredPrefix())) {
+            return failed("its name must start with '" + settings.requiredPrefix()
+                    + "' (errors.deadletterqueue.topic.name.prefix)");
+        }
+        TopicInfo topic = environment.image().get().topic(name);
+        if (topic != null) {
+            return CompletableFuture.completedFuture(topic);
+        }
+        if (!settings.autoCreate()) {
+            return failed("it does not exist. Create it, or set errors.deadletterqueue.auto.create.topics.enable");
+        }
+        return environment.createTopic().apply(name, TOPIC_CONFIGS).thenCompose(errors -> {
+            TopicInfo created = environment.image().get().topic(name);
+            return created == null
+                    ? failed("it cannot be created: " + errors.get(name))
+                    : CompletableFuture.completedFuture(created);
+        });
+    }
+
+    private CompletionStage<Integer> send(Job job, TopicInfo topic) {
+        String enable = TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name();
+        if (!Boolean.parseBoolean(topic.configs().get(enable))) {
+            return failed("it needs the setting " + enable + "=true");
+        }
+        int index = job.source().key().index() % topic.partitions().size();
+        int leader = topic.partitions().get(index).leader();
+        if (leader == PartitionInfo.NO_LEADER) {
+            return failed("its partition " + index + " has no leader");
+        }
+        PartitionSettings settings = environment.settings().apply(topic);
+        long now = environment.clock().wallMillis();
+        DeadLetterBatch batch = new DeadLetterBatch(
+                job.groupId(), job.source().key(), Math.min(BATCH_BYTES_MAX, InternalBatch.maxBytes(settings)), now);
+        try {
+            fill(batch, job);
+        } catch (IOException e) {
+            return failed("the original records cannot be read: " + e);
+        }
+        InternalBatch encoded = InternalBatch.validate(batch.build(), settings, now);
+        if (encoded.invalid() != null) {
+            return failed(encoded.invalid().message());
+        }
+        DeadLetterAppendRequest request = new DeadLetterAppendRequest()
+                .setTopicId(topic.id())
+                .setIndex(index)
+                .setBatch(encoded.bytes());
+        return environment
+                .peers()
+                .send(leader, ApiKey.DEAD_LETTER_APPEND, request, DeadLetterAppendResponse.class, REQUEST_TIMEOUT)
+                .thenCompose(response -> {
+                    if (response.errorCode() != ErrorCode.NONE.code()) {
+                        return failed("node " + leader + " returned " + ErrorCode.forCode(response.errorCode()));
+                    }
+                    written.add(batch.count());
+                    if (batch.omitsContent()) {
+                        log.log(
+                                System.Logger.Level.WARNING,
+                                () -> "The dead letter of offset "
+                                        + job.letters().get(0).offset() + " of "
+                                        + job.source().key()
+                                        + " has no key and value, because they do not fit into topic " + topic.name()
+                                        + ". Raise its max.message.bytes, which applies up to " + BATCH_BYTES_MAX);
+                    }
+                    return CompletableFuture.completedFuture(batch.count());
+                });
+    }
+
+    private static void fill(DeadLetterBatch batch, Job job) throws IOException {
+        if (job.settings().copyRecord()) {
+            OriginalRecords.copy(job.source().view(), job.letters(), batch);
+            return;
+        }
+        for (DeadLetter letter : job.letters()) {
+            if (!batch.add(letter, null, null)) {
+                return;
+            }
+        }
+    }
+
+    private static <T> CompletionStage<T> failed(String reason) {
+        return CompletableFuture.failedFuture(new IllegalStateException(reason));
+    }
+
+    public void read(MetricSink sink) {
+        sink.value(BrokerMetrics.SHARE_DEAD_LETTERS, written.sum());
+        sink.value(BrokerMetrics.SHARE_DEAD_LETTER_FAILURES, failures.sum());
+    }
+}

@@ -1,0 +1,90 @@
+package io.rowlock.broker.share.records;
+
+import io.rowlock.broker.coordinator.store.share.ShareState.RecordState;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Consecutive offsets in the same state. Both ends are inclusive. */
+final class OffsetRange {
+    /** Offsets that were first acquired together. Redeliveries near the limit take a fraction of their number. */
+    static final class Origin {
+        long size;
+    }
+
+    long first;
+    long last;
+    RecordState state;
+    int deliveryCount;
+
+    /** Null for complete records, and for those that were never delivered. */
+    @Nullable
+    Origin origin;
+
+    /** Null unless the range is acquired. */
+    @Nullable
+    String memberId;
+
+    long lockDeadlineNanos;
+
+    /** The write that makes the latest release or rejection durable. The range is not acted on before it. */
+    long heldUntilWrite;
+
+    boolean rejected;
+
+    OffsetRange(long first, long last, RecordState state, int deliveryCount) {
+        this.first = first;
+        this.last = last;
+        this.state = state;
+        this.deliveryCount = deliveryCount;
+    }
+
+    long size() {
+        return last - first + 1;
+    }
+
+    boolean isAcquiredBy(String member) {
+        return member.equals(memberId);
+    }
+
+    /** Whether the range has this state, and does not wait for a write after {@code written}. */
+    boolean isSettled(RecordState wanted, long written) {
+        return state == wanted && heldUntilWrite <= written;
+    }
+
+    /** Moves to any state other than ACQUIRED. */
+    void unlock(RecordState next, long heldUntil) {
+        state = next;
+        memberId = null;
+        lockDeadlineNanos = 0;
+        heldUntilWrite = next.isComplete() ? 0 : heldUntil;
+        if (next.isComplete()) {
+            deliveryCount = 0;
+            rejected = false;
+        }
+        if (deliveryCount == 0) {
+            origin = null;
+        }
+    }
+
+    /** Ends this range before {@code offset}, and returns the rest. */
+    OffsetRange splitAt(long offset) {
+        OffsetRange rest = new OffsetRange(offset, last, state, deliveryCount);
+        rest.origin = origin;
+        rest.memberId = memberId;
+        rest.lockDeadlineNanos = lockDeadlineNanos;
+        rest.heldUntilWrite = heldUntilWrite;
+        rest.rejected = rejected;
+        last = offset - 1;
+        return rest;
+    }
+
+    boolean canMerge(OffsetRange next, long written) {
+        return state == next.state
+                && deliveryCount == next.deliveryCount
+                && origin == next.origin
+                && Objects.equals(memberId, next.memberId)
+                && lockDeadlineNanos == next.lockDeadlineNanos
+                && Math.max(heldUntilWrite, written) == Math.max(next.heldUntilWrite, written)
+                && rejected == next.rejected;
+    }
+}

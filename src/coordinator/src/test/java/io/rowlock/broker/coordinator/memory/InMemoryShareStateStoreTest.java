@@ -1,0 +1,31 @@
+package io.rowlock.broker.coordinator.memory;
+
+import io.rowlock.broker.cluster.FixedRandom;
+import io.rowlock.broker.cluster.ManualTime;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.coordinator.store.CoordinatorStore;
+import io.rowlock.broker.coordinator.store.ShareStateStoreContract;
+import org.junit.jupiter.api.BeforeEach;
+
+class InMemoryShareStateStoreTest extends ShareStateStoreContract {
+
+    private final ManualTime time = new ManualTime();
+    private final InMemoryMetadataStore metadata = new InMemoryMetadataStore(time, new FixedRandom());
+    private final InMemoryCoordinatorStore groups = new InMemoryCoordinatorStore(metadata, time);
+
+    @BeforeEach
+    void fillTheCluster() {
+        createSharePartitions();
+    }
+
+    @Override
+    protected MetadataStore metadata() {
+        return metadata;
+    }
+
+    @Override
+    protected CoordinatorStore groups() {
+        return groups;
+    }
+}

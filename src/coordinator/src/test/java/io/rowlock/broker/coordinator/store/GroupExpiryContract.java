@@ -1,0 +1,207 @@
+package io.rowlock.broker.coordinator.store;
+
+import static io.rowlock.broker.coordinator.store.GroupStoreFixture.commit;
+import static io.rowlock.broker.coordinator.store.GroupStoreFixture.committed;
+import static io.rowlock.broker.coordinator.store.GroupStoreFixture.emptied;
+import static io.rowlock.broker.coordinator.store.GroupStoreFixture.idOutsideOf;
+import static io.rowlock.broker.coordinator.store.GroupStoreFixture.member;
+import static io.rowlock.broker.coordinator.store.GroupStoreFixture.stable;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.broker.coordinator.store.group.ClassicGroupState;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
+import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
+import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
+import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.group.StoredGroup;
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The expiry of offsets and of empty groups. */
+public interface GroupExpiryContract extends GroupStoreFixture {
+
+    Duration MOMENT = Duration.ofMinutes(1);
+
+    @Test
+    default void offsetsOfStandaloneConsumersExpireAfterTheirCommit() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        elapse(RETENTION.minus(MOMENT));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 1, 2))));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(offsetsOf("g")).hasSize(2);
+        elapse(MOMENT);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(offsetsOf("g")).containsExactly(committed(topic, 1, 2));
+        elapse(RETENTION);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(allGroups()).isEmpty();
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+    }
+
+    @Test
+    default void offsetsOfAnEmptiedGroupExpireAfterItWasLeft() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(held, List.of(stable("g", Set.of("t"), member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        elapse(RETENTION);
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
+        elapse(RETENTION.minus(MOMENT));
+        // Rewriting an empty group does not restart its retention.
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(offsetsOf("g")).hasSize(1);
+        elapse(MOMENT);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+        assertThat(offsetsOf("g")).isEmpty();
+    }
+
+    @Test
+    default void anOffsetCommittedAfterItsGroupWasLeftExpiresLater() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(held, List.of(emptied("g"))));
+        elapse(RETENTION);
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1))));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(offsetsOf("g")).hasSize(1);
+    }
+
+    @Test
+    default void membersKeepTheOffsetsOfTheTopicsThatTheySubscribeTo() {
+        UUID subscribed = topic("subscribed");
+        UUID other = topic("other");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(held, List.of(stable("g", Set.of("subscribed"), member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", subscribed, 0, 1), commit("g", other, 0, 2))));
+        elapse(RETENTION.minus(MOMENT));
+        Wait.result(groups().expireOffsets(held, RETENTION));
+        assertThat(offsetsOf("g")).hasSize(2);
+        elapse(MOMENT);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(offsetsOf("g")).containsExactly(committed(subscribed, 0, 1));
+        Wait.result(groups().deleteOffsets(held, List.of(new OffsetKey("g", subscribed, 0))));
+        // Without offsets, but not without members.
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(allGroups()).hasSize(1);
+    }
+
+    @Test
+    default void epochGroupsExpireLikeClassicOnesExceptShareGroups() {
+        UUID subscribed = topic("t");
+        UUID other = topic("other");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(
+                        held,
+                        Stream.of(
+                                        EpochGroupSnapshot.empty("consumer", GroupType.CONSUMER),
+                                        EpochGroupSnapshot.empty("share", GroupType.SHARE),
+                                        EpochGroups.group("live", GroupType.CONSUMER, "t", EpochGroups.member(0, "m")))
+                                .map(EpochGroupWrite::of)
+                                .toList()));
+        Wait.result(groups().commitOffsets(
+                        held,
+                        List.of(
+                                commit("consumer", other, 0, 1),
+                                commit("live", other, 0, 2),
+                                commit("live", subscribed, 0, 3))));
+        elapse(RETENTION);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("consumer");
+        assertThat(offsetsOf("live")).containsExactly(committed(subscribed, 0, 3));
+    }
+
+    @Test
+    default void nothingExpiresWhileSubscriptionsAreUnknown() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        GroupSnapshot rebalancing = new GroupSnapshot(
+                "rebalancing",
+                ClassicGroupState.PREPARING_REBALANCE,
+                "consumer",
+                3,
+                null,
+                null,
+                Set.of(),
+                List.of(member("m", null)));
+        Wait.result(groups().writeGroups(held, List.of(stable("unknown", null, member("m", null)), rebalancing)));
+        Wait.result(groups().commitOffsets(
+                        held, List.of(commit("unknown", topic, 0, 1), commit("rebalancing", topic, 0, 1))));
+        elapse(RETENTION.multipliedBy(2));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+        assertThat(offsetsOf("unknown")).hasSize(1);
+        assertThat(offsetsOf("rebalancing")).hasSize(1);
+    }
+
+    @Test
+    default void aCommitCanSetItsRetention() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Duration shorter = Duration.ofHours(1);
+        Duration longer = RETENTION.multipliedBy(2);
+        Wait.result(groups().commitOffsets(
+                        held,
+                        List.of(
+                                keptFor("g", topic, 0, shorter),
+                                keptFor("g", topic, 1, longer),
+                                keptFor("g", topic, 2, shorter),
+                                keptFor("left", topic, 0, shorter))));
+        elapse(shorter.minus(MOMENT));
+        // The next commit of the partition may omit the retention, and a group may have become empty only now.
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 2, 1))));
+        Wait.result(groups().writeGroups(held, List.of(stable("left", Set.of("t"), member("m", null)))));
+        Wait.result(groups().writeGroups(held, List.of(emptied("left"))));
+        Wait.result(groups().expireOffsets(held, RETENTION));
+        assertThat(offsetsOf("g")).hasSize(3);
+        elapse(MOMENT);
+        Wait.result(groups().expireOffsets(held, RETENTION));
+        assertThat(offsetsOf("g")).extracting(CommittedOffset::partition).containsExactlyInAnyOrder(1, 2);
+        assertThat(offsetsOf("left")).hasSize(1);
+        elapse(shorter);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("left");
+        elapse(RETENTION);
+        Wait.result(groups().expireOffsets(held, RETENTION));
+        assertThat(offsetsOf("g")).extracting(CommittedOffset::partition).containsExactly(1);
+        elapse(RETENTION);
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
+    }
+
+    @Test
+    default void aGroupWithoutMembersAndOffsetsIsDeleted() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        Wait.result(groups().writeGroups(held, List.of(emptied("empty"), stable("members", null, member("m", null)))));
+        Wait.result(groups().commitOffsets(held, List.of(commit("deleted-topic", topic, 0, 1))));
+        Wait.result(metadata().deleteTopics(List.of(topic)));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION)))
+                .containsExactlyInAnyOrder("empty", "deleted-topic");
+        assertThat(allGroups()).extracting(StoredGroup::groupId).containsExactly("members");
+    }
+
+    @Test
+    default void onlyTheHeldSlotsExpire() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        String other = idOutsideOf("g");
+        Wait.result(groups().commitOffsets(held, List.of(commit("g", topic, 0, 1), commit(other, topic, 0, 1))));
+        elapse(RETENTION);
+        Map<Integer, Long> one = Map.of(CoordinatorSlots.of("g"), held.getOrDefault(CoordinatorSlots.of("g"), 0L));
+        assertThat(Wait.result(groups().expireOffsets(one, RETENTION))).containsExactly("g");
+        assertThat(offsetsOf(other)).hasSize(1);
+    }
+
+    private static OffsetCommit keptFor(String group, UUID topic, int partition, Duration retention) {
+        return new OffsetCommit(new OffsetKey(group, topic, partition), 1, -1, "", retention);
+    }
+}

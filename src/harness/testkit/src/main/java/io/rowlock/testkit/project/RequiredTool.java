@@ -1,0 +1,27 @@
+package io.rowlock.testkit.project;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+
+/** Checks for a program that the build does not provide. If it is missing, the test is skipped, or fails on CI. */
+public final class RequiredTool {
+    private RequiredTool() {}
+
+    /** @param advice how to get it, in brackets after its name */
+    public static void isThere(boolean found, String tool, String advice) {
+        String missing = tool + " is missing (" + advice + ")";
+        if (!found && "true".equals(System.getenv("CI"))) {
+            throw new AssertionError(missing);
+        }
+        assumeTrue(found, missing);
+    }
+
+    public static boolean isOnPath(String program) {
+        return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
+    }
+}

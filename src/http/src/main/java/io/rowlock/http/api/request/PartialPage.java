@@ -1,0 +1,10 @@
+package io.rowlock.http.api.request;
+
+import io.rowlock.http.json.Schema;
+import java.util.List;
+
+/** A page of a list to which each node contributes. */
+public record PartialPage<T>(
+        List<T> items,
+        long total,
+        @Schema("Nodes whose items are missing.") List<Integer> unreachableNodes) {}

@@ -1,0 +1,143 @@
+package io.rowlock.http.api.resources;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import io.rowlock.admin.AclBinding;
+import io.rowlock.admin.Acls;
+import io.rowlock.admin.AdminErrors;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.http.api.request.Call;
+import io.rowlock.http.api.request.OperationGroup;
+import io.rowlock.http.api.request.Page;
+import io.rowlock.http.api.request.Parameter;
+import io.rowlock.http.api.request.Parameters;
+import io.rowlock.http.api.request.Routes;
+import io.rowlock.http.json.Input;
+import io.rowlock.http.json.Schema;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** {@code /acls}. */
+public final class AclRoutes {
+
+    private static final Parameter<String> PRINCIPAL =
+            Parameter.text("principal", "Only the ACLs of exactly this principal.");
+    private static final Parameter<ResourceType> RESOURCE_TYPE =
+            Parameter.of("resourceType", ResourceType.class, "Only the ACLs for this type.");
+
+    @Schema(name = "Acl", value = "Responses have every field.")
+    record AclEntry(
+            @Schema("Such as User:alice or User:*.") @Input(required = true, notEmpty = true)
+            String principal,
+
+            @Input(required = true) @JsonSerialize(using = LabelSerializer.class)
+            ResourceType resourceType,
+
+            @Schema("A name, a prefix, or * for all. The cluster is named kafka-cluster.")
+            @Input(required = true, notEmpty = true)
+            String resourceName,
+
+            @Input(defaultValue = "literal") @JsonSerialize(using = LabelSerializer.class)
+            PatternType patternType,
+
+            @Input(required = true) @JsonSerialize(using = LabelSerializer.class)
+            AclOperation operation,
+
+            @Input(defaultValue = "allow") @JsonSerialize(using = LabelSerializer.class)
+            Permission permission,
+
+            @Input(defaultValue = Acl.WILDCARD) String host) {}
+
+    @Schema(name = "Acls")
+    record AclEntries(@Input(required = true) List<AclEntry> acls) {}
+
+    @Schema(name = "Deleted")
+    record DeletedCount(int deleted) {}
+
+    /** Writes a constant as requests name it: in lower case with hyphens. */
+    static final class LabelSerializer extends JsonSerializer<Enum<?>> {
+
+        @Override
+        public void serialize(Enum<?> constant, JsonGenerator out, SerializerProvider provider) throws IOException {
+            out.writeString(Acls.label(constant));
+        }
+    }
+
+    private AclRoutes() {}
+
+    public static void register(Routes routes) {
+        OperationGroup api = routes.group("ACLs");
+        api.get("/acls", "listAcls", "List the ACLs")
+                .description("`filter` applies to the principal and to the resource name.")
+                .parameters(Parameters.FILTERED)
+                .parameters(PRINCIPAL, RESOURCE_TYPE)
+                .returnsPage(AclEntry.class, "by principal and resource", AclRoutes::list);
+        api.post("/acls", "createAcls", "Create ACLs")
+                .accepts(AclEntries.class)
+                .returnsNothing("The ACLs exist.", (call, body) -> Acls.create(call.session(), bindings(body)));
+        api.post("/acls/delete", "deleteAcls", "Delete exactly the given ACLs")
+                .accepts(AclEntries.class)
+                .returns(
+                        200,
+                        DeletedCount.class,
+                        "The number of ACLs that existed.",
+                        (call, body) -> new DeletedCount(Acls.delete(call.session(), bindings(body))));
+    }
+
+    private static Page<AclEntry> list(Call call) {
+        Predicate<String> filter = call.parameters().filter();
+        String principal = call.parameters().find(PRINCIPAL);
+        ResourceType type = call.parameters().find(RESOURCE_TYPE);
+        List<AclBinding> acls = Acls.find(
+                call.session(),
+                acl -> (filter.test(acl.principal()) || filter.test(acl.resourceName()))
+                        && (principal == null || principal.equals(acl.principal()))
+                        && (type == null || type == acl.resourceType()));
+        return call.parameters()
+                .page(acls)
+                .map(acl -> new AclEntry(
+                        acl.principal(),
+                        acl.resourceType(),
+                        acl.resourceName(),
+                        acl.patternType(),
+                        acl.operation(),
+                        acl.permission(),
+                        acl.host()));
+    }
+
+    private static List<AclBinding> bindings(AclEntries body) {
+        return body.acls().stream().map(AclRoutes::binding).toList();
+    }
+
+    /** Validates the ACL here, so that a request with an invalid one changes nothing. */
+    private static AclBinding binding(AclEntry acl) {
+        String problem = new Acl(
+                        acl.resourceType(),
+                        acl.patternType(),
+                        acl.resourceName(),
+                        acl.principal(),
+                        acl.host(),
+                        acl.operation(),
+                        acl.permission())
+                .problem();
+        if (problem != null) {
+            throw AdminErrors.failure(ErrorCode.INVALID_REQUEST, problem);
+        }
+        return new AclBinding(
+                acl.resourceType(),
+                acl.patternType(),
+                acl.resourceName(),
+                acl.principal(),
+                acl.host(),
+                acl.operation(),
+                acl.permission());
+    }
+}

@@ -1,0 +1,139 @@
+package io.rowlock.http.api.resources;
+
+import io.rowlock.admin.AdminErrors;
+import io.rowlock.admin.Configs;
+import io.rowlock.http.api.request.Call;
+import io.rowlock.http.api.request.OperationBuilder;
+import io.rowlock.http.api.request.OperationGroup;
+import io.rowlock.http.api.request.Page;
+import io.rowlock.http.api.request.Parameter;
+import io.rowlock.http.api.request.Parameters;
+import io.rowlock.http.api.request.Routes;
+import io.rowlock.http.json.Input;
+import io.rowlock.http.json.Schema;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of topics, groups, nodes and the cluster. */
+public final class ConfigRoutes {
+
+    /** By the code of Kafka's ConfigType. */
+    private static final List<String> TYPES =
+            List.of("unknown", "boolean", "string", "int", "short", "long", "double", "list", "class", "password");
+
+    /** By the code of Kafka's ConfigSource. */
+    private static final Map<Integer, String> SOURCES =
+            Map.of(1, "topic", 2, "node", 3, "cluster", 4, "static", 8, "group");
+
+    private static final Parameter<Integer> NODE = Parameter.integer("node", 0, Integer.MAX_VALUE, "");
+
+    @Schema(name = "Config")
+    record ConfigEntry(
+            String name,
+
+            @Schema("Null if the setting is unset or sensitive.") @Nullable
+            String value,
+
+            @Schema(
+                    value = "The place that sets the value. static is the node's own configuration.",
+                    oneOf = {"topic", "group", "node", "cluster", "static", "default"})
+            String source,
+
+            boolean readOnly,
+            boolean sensitive,
+
+            @Schema(
+                    oneOf = {
+                        "unknown",
+                        "boolean",
+                        "string",
+                        "int",
+                        "short",
+                        "long",
+                        "double",
+                        "list",
+                        "class",
+                        "password"
+                    })
+            String type,
+
+            @Nullable String documentation) {}
+
+    record ConfigChanges(
+            @Schema("Null removes a value, so that the default applies.") @Input(required = true, nullValues = true)
+            Map<String, @Nullable String> configs) {}
+
+    private ConfigRoutes() {}
+
+    public static void register(Routes routes) {
+        OperationGroup api = routes.group("Settings");
+        serve(
+                api.get("/cluster/configs", "listClusterConfigs", "List the settings of all nodes")
+                        .description(
+                                "Lists only the settings that were changed at run time. The settings of a node include the rest."),
+                api.patch("/cluster/configs", "alterClusterConfigs", "Change the settings of all nodes"),
+                call -> Configs.ofAllNodes(call.session()));
+        serve(
+                api.get("/nodes/{node}/configs", "listNodeConfigs", "List the settings of a node")
+                        .parameters(NODE),
+                api.patch("/nodes/{node}/configs", "alterNodeConfigs", "Change the settings of a node")
+                        .parameters(NODE),
+                ConfigRoutes::ofNode);
+        serve(
+                api.get("/topics/{topic}/configs", "listTopicConfigs", "List the settings of a topic"),
+                api.patch("/topics/{topic}/configs", "alterTopicConfigs", "Change the settings of a topic"),
+                call -> Configs.ofTopic(call.session(), call.name("topic")));
+        serve(
+                api.get("/groups/{group}/configs", "listGroupConfigs", "List the settings of a group"),
+                api.patch("/groups/{group}/configs", "alterGroupConfigs", "Change the settings of a group"),
+                call -> Configs.ofGroup(call.session(), call.name("group")));
+    }
+
+    private static void serve(OperationBuilder get, OperationBuilder patch, Function<Call, Configs> configs) {
+        get.parameters(Parameters.FILTERED)
+                .returnsPage(ConfigEntry.class, "by name", call -> list(call, configs.apply(call)));
+        patch.accepts(ConfigChanges.class)
+                .returnsNothing("All changes are applied.", (call, body) -> alter(configs.apply(call), body));
+    }
+
+    private static Configs ofNode(Call call) {
+        int node = call.parameters().get(NODE);
+        if (!call.session().cluster().nodes().containsKey(node)) {
+            throw AdminErrors.failure(ErrorCode.BROKER_ID_NOT_REGISTERED, "There is no node " + node + ".");
+        }
+        return Configs.ofNode(call.session(), node);
+    }
+
+    private static Page<ConfigEntry> list(Call call, Configs configs) {
+        Predicate<String> filter = call.parameters().filter();
+        return call.parameters()
+                .page(configs.describe().stream()
+                        .filter(config -> filter.test(config.name()))
+                        .sorted(Comparator.comparing(DescribeConfigsResourceResult::name))
+                        .toList())
+                .map(config -> new ConfigEntry(
+                        config.name(),
+                        config.value(),
+                        SOURCES.getOrDefault((int) config.configSource(), "default"),
+                        config.readOnly(),
+                        config.isSensitive(),
+                        TYPES.get(config.configType()),
+                        config.documentation()));
+    }
+
+    private static void alter(Configs configs, ConfigChanges body) {
+        List<AlterableConfig> changes = new ArrayList<>();
+        body.configs()
+                .forEach((name, value) -> changes.add(
+                        (value == null ? Configs.Operation.DELETE : Configs.Operation.SET).of(name, value)));
+        configs.alter(changes);
+    }
+}

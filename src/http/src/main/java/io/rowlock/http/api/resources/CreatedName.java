@@ -1,0 +1,7 @@
+package io.rowlock.http.api.resources;
+
+import io.rowlock.http.json.Schema;
+
+/** The name of a resource that a request has created. */
+@Schema(name = "Name")
+record CreatedName(String name) {}

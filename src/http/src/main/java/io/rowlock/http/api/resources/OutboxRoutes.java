@@ -1,0 +1,118 @@
+package io.rowlock.http.api.resources;
+
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.Metric;
+import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.http.api.request.Call;
+import io.rowlock.http.api.request.OperationGroup;
+import io.rowlock.http.api.request.Parameter;
+import io.rowlock.http.api.request.Parameters;
+import io.rowlock.http.api.request.PartialPage;
+import io.rowlock.http.api.request.Routes;
+import io.rowlock.http.json.Schema;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /outboxes}. The list comes from the relays' metrics, and the rows from {@link OutboxQueries}. */
+public final class OutboxRoutes {
+
+    private static final List<Metric> METRICS = List.of(
+            BrokerMetrics.OUTBOX_ACTIVE,
+            BrokerMetrics.OUTBOX_FAILING,
+            BrokerMetrics.OUTBOX_BACKLOG,
+            BrokerMetrics.OUTBOX_AGE,
+            BrokerMetrics.OUTBOX_PARKED);
+
+    private static final Parameter<Long> ROW = Parameter.offset("row", "The id of a parked row.");
+
+    @Schema(name = "Outbox")
+    record OutboxStatus(
+            @Schema("The outbox in the cluster's own database is named cluster.")
+            String name,
+
+            boolean failing,
+
+            @Schema("Null, like the counts, while no node relays the outbox.") @Nullable
+            Integer relayNode,
+
+            @Nullable Long backlogRecords,
+            @Nullable Long backlogAgeMs,
+            @Nullable Long parkedRecords) {}
+
+    private OutboxRoutes() {}
+
+    /** @param databases by the outbox's name */
+    public static void register(Routes routes, Supplier<NodeStats> stats, Map<String, OutboxDatabase> databases) {
+        OutboxQueries queries = new OutboxQueries(databases);
+        OperationGroup api = routes.group("Outboxes");
+        api.get("/outboxes", "listOutboxes", "List the outboxes, with their relays' metrics")
+                .description("Needs Describe on the cluster. The counts stop at 100,000.")
+                .parameters(Parameters.PAGED)
+                .returnsPartialPage(OutboxStatus.class, "by name", call -> list(call, stats.get()));
+        String rights = "Needs Describe on the cluster, and lists the topics that the user may describe.";
+        api.get("/outboxes/{outbox}/backlog", "listOutboxBacklog", "List the waiting rows of each topic")
+                .description(rights + " Counts at most 100,000 rows.")
+                .parameters(Parameters.PAGED)
+                .returnsPage(OutboxQueries.OutboxBacklog.class, "by topic", queries::backlog);
+        api.get("/outboxes/{outbox}/parked", "listParkedRows", "List the rows that the relay cannot write")
+                .description(rights + " Covers the first 100,000 rows.")
+                .parameters(Parameters.PAGED)
+                .returnsPage(OutboxQueries.ParkedRow.class, "by id", queries::parked);
+        String changeRights = "Needs Alter on the cluster, and Write on the row's topic.";
+        api.post(
+                        "/outboxes/{outbox}/parked/{row}/retry",
+                        "retryParkedRow",
+                        "Move a parked row to the end of the outbox")
+                .description(changeRights + " If the cause remains, the relay parks the row again with a new id.")
+                .parameters(ROW)
+                .returnsNothing(
+                        "The row waits for the relay.",
+                        call -> queries.retry(call, call.parameters().get(ROW)));
+        api.delete("/outboxes/{outbox}/parked/{row}", "discardParkedRow", "Delete a parked row")
+                .description(changeRights)
+                .parameters(ROW)
+                .returnsNothing(
+                        "The row is deleted.",
+                        call -> queries.discard(call, call.parameters().get(ROW)));
+    }
+
+    private static PartialPage<OutboxStatus> list(Call call, NodeStats stats) {
+        NodeReadings readings = NodeReadings.gather(call, stats, METRICS);
+        Set<String> names = new TreeSet<>();
+        readings.byNode()
+                .values()
+                .forEach(node ->
+                        names.addAll(node.byLabel(BrokerMetrics.OUTBOX_ACTIVE).keySet()));
+        return call.parameters()
+                .page(names)
+                .map(name -> status(name, readings))
+                .withUnreachable(readings.unreachable());
+    }
+
+    private static OutboxStatus status(String name, NodeReadings readings) {
+        boolean failing = readings.byNode().values().stream()
+                .anyMatch(reading -> value(reading, BrokerMetrics.OUTBOX_FAILING, name) > 0);
+        OutboxStatus status = new OutboxStatus(name, failing, null, null, null, null);
+        for (Map.Entry<Integer, NodeStats.Reading> node : readings.byNode().entrySet()) {
+            NodeStats.Reading reading = node.getValue();
+            if (value(reading, BrokerMetrics.OUTBOX_ACTIVE, name) > 0) {
+                status = new OutboxStatus(
+                        name,
+                        failing,
+                        node.getKey(),
+                        (long) value(reading, BrokerMetrics.OUTBOX_BACKLOG, name),
+                        Math.round(value(reading, BrokerMetrics.OUTBOX_AGE, name) * 1000),
+                        (long) value(reading, BrokerMetrics.OUTBOX_PARKED, name));
+            }
+        }
+        return status;
+    }
+
+    private static double value(NodeStats.Reading reading, Metric metric, String outbox) {
+        return reading.byLabel(metric).getOrDefault(outbox, 0.0);
+    }
+}

@@ -1,0 +1,23 @@
+package io.rowlock.http.api.resources;
+
+import io.rowlock.admin.Topics;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes that have a partition. */
+record PartitionPlacement(
+        int partition,
+        @Nullable Integer leader,
+        List<Integer> replicas,
+        List<Integer> isr,
+        List<Integer> offlineReplicas) {
+
+    static PartitionPlacement of(Topics.Partition partition) {
+        return new PartitionPlacement(
+                partition.id().partition(),
+                partition.leader(),
+                partition.replicas(),
+                partition.isr(),
+                partition.offline());
+    }
+}

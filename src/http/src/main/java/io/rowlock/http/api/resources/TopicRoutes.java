@@ -1,0 +1,244 @@
+package io.rowlock.http.api.resources;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.LogSizes;
+import io.rowlock.admin.Offsets;
+import io.rowlock.admin.RecordDeletion;
+import io.rowlock.admin.TopicChanges;
+import io.rowlock.admin.Topics;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.http.api.request.Call;
+import io.rowlock.http.api.request.OperationGroup;
+import io.rowlock.http.api.request.Page;
+import io.rowlock.http.api.request.Parameters;
+import io.rowlock.http.api.request.Routes;
+import io.rowlock.http.api.request.Sorting;
+import io.rowlock.http.json.Input;
+import io.rowlock.http.json.Int64;
+import io.rowlock.http.json.Schema;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /topics}, without records and settings. */
+public final class TopicRoutes {
+
+    private static final int CLUSTER_DEFAULT = -1;
+
+    @Schema(name = "Topic")
+    record TopicSummary(
+            String name,
+            String id,
+            int partitions,
+            int replicationFactor,
+            long underReplicatedPartitions,
+            long offlinePartitions,
+
+            @Schema("End offsets minus start offsets. This includes transaction markers and compacted records.")
+            @Nullable
+            Long records,
+
+            @Schema("The size of one copy. Needs Describe on the cluster.") @Nullable
+            Long sizeBytes) {}
+
+    record NewTopic(
+            @Input(required = true, notEmpty = true) String name,
+
+            @Schema("Default is num.partitions.") @Input(min = 1) @Nullable
+            Integer partitions,
+
+            @Schema("Default is default.replication.factor.") @Input(min = 1, max = Short.MAX_VALUE) @Nullable
+            Integer replicationFactor,
+
+            @Input Map<String, String> configs) {}
+
+    @Schema(name = "Partition")
+    record PartitionStatus(
+            @JsonUnwrapped PartitionPlacement placement,
+            @Int64 @Nullable Long startOffset,
+            @Int64 @Nullable Long endOffset,
+
+            @Schema("The size on the leader. Needs Describe on the cluster.") @Nullable
+            Long sizeBytes) {}
+
+    record PartitionCount(
+            @Schema("The new total.") @Input(required = true, min = 1)
+            int count) {}
+
+    record Purge(
+            @Schema("Default is all.") @Input(notEmpty = true)
+            List<Integer> partitions) {}
+
+    private static final Sorting<TopicSummary> TOPIC_ORDERS = new Sorting<TopicSummary>()
+            .by("name", TopicSummary::name)
+            .by("partitions", TopicSummary::partitions)
+            .by("replicationFactor", TopicSummary::replicationFactor)
+            .by("records", TopicSummary::records)
+            .by("sizeBytes", TopicSummary::sizeBytes);
+
+    private static final Sorting<PartitionStatus> PARTITION_ORDERS = new Sorting<PartitionStatus>()
+            .by("partition", each -> each.placement().partition())
+            .by("startOffset", PartitionStatus::startOffset)
+            .by("endOffset", PartitionStatus::endOffset)
+            .by("sizeBytes", PartitionStatus::sizeBytes);
+
+    private TopicRoutes() {}
+
+    public static void register(Routes routes) {
+        OperationGroup api = routes.group("Topics");
+        api.get("/topics", "listTopics", "List the topics")
+                .parameters(Parameters.FILTERED)
+                .parameters(TOPIC_ORDERS.parameters())
+                .returnsPage(TopicSummary.class, "by name", TopicRoutes::list);
+        api.post("/topics", "createTopic", "Create a topic")
+                .accepts(NewTopic.class)
+                .returns(201, CreatedName.class, "The topic exists.", TopicRoutes::create);
+        api.get("/topics/{topic}", "getTopic", "Describe a topic")
+                .returns(TopicSummary.class, "The topic.", TopicRoutes::describe);
+        api.delete("/topics/{topic}", "deleteTopic", "Delete a topic and its records")
+                .returnsNothing(
+                        "The topic is deleted.", call -> TopicChanges.delete(call.session(), call.name("topic")));
+        api.get("/topics/{topic}/partitions", "listPartitions", "List a topic's partitions, with offsets and sizes")
+                .parameters(Parameters.PAGED)
+                .parameters(PARTITION_ORDERS.parameters())
+                .returnsPage(PartitionStatus.class, "by partition", TopicRoutes::partitions);
+        api.post("/topics/{topic}/partitions", "addPartitions", "Raise the number of partitions")
+                .accepts(PartitionCount.class)
+                .returnsNothing(
+                        "The partitions exist.",
+                        (call, body) ->
+                                TopicChanges.addPartitions(call.session(), call.name("topic"), body.count(), false));
+        api.post("/topics/{topic}/purge", "purgeRecords", "Delete all records of a topic, or of some partitions")
+                .description("""
+                        Moves each start offset to the end offset. Settings and committed offsets stay. Needs Delete on the topic.
+                        The topic's `cleanup.policy` must include `delete`. After a failure, some partitions may be purged.
+                        """)
+                .accepts(Purge.class)
+                .returnsNothing("The records are deleted.", TopicRoutes::purge);
+    }
+
+    /** The offsets and sizes of some partitions, as far as their leaders respond. */
+    private record Logs(Map<TopicPartition, Offsets.Range> ranges, LogSizes sizes) {
+
+        static Logs read(Call call, List<Topics.Partition> partitions) {
+            LogSizes sizes = new LogSizes(call.bestEffort());
+            if (call.mayDescribeCluster()) {
+                sizes.update(
+                        Topics.byLeader(partitions).keySet(),
+                        partitions.stream().map(Topics.Partition::id).toList());
+            }
+            return new Logs(Offsets.ranges(call.bestEffort(), partitions, false), sizes);
+        }
+
+        @Nullable
+        Long records(Topics.Partition partition) {
+            Offsets.Range range = ranges.get(partition.id());
+            return range == null ? null : range.end() - range.start();
+        }
+
+        @Nullable
+        Long size(Topics.Partition partition) {
+            return partition.leader() == null ? null : sizes.of(partition.id()).get(partition.leader());
+        }
+    }
+
+    private static void purge(Call call, Purge body) {
+        AdminSession session = call.session();
+        String topic = call.name("topic");
+        List<Integer> indexes = body.partitions().isEmpty() ? null : body.partitions();
+        // The ends are fixed first, so that a retry does not delete records that arrived in the meantime.
+        Map<Topics.Partition, Long> ends = session.retrying(() -> {
+            List<Topics.Partition> partitions = Topics.select(topic, Topics.of(session, topic), indexes);
+            Map<TopicPartition, Offsets.Range> ranges = Offsets.allRanges(session, partitions);
+            return partitions.stream()
+                    .collect(Collectors.toMap(
+                            Function.identity(),
+                            each -> Objects.requireNonNull(ranges.get(each.id()))
+                                    .end()));
+        });
+        RecordDeletion.deleteBefore(session, ends);
+    }
+
+    /** Reads offsets and sizes only for the topics on the page, unless the list is sorted. */
+    private static Page<TopicSummary> list(Call call) {
+        Map<String, List<Topics.Partition>> topics = Topics.all(call.session());
+        topics.keySet().removeIf(call.parameters().filter().negate());
+        return TOPIC_ORDERS.page(call.parameters(), topics.values(), some -> {
+            Logs logs = Logs.read(call, some.stream().flatMap(List::stream).toList());
+            return some.stream().map(partitions -> summary(partitions, logs)).toList();
+        });
+    }
+
+    private static TopicSummary describe(Call call) {
+        List<Topics.Partition> partitions = Topics.of(call.session(), call.name("topic"));
+        return summary(partitions, Logs.read(call, partitions));
+    }
+
+    private static TopicSummary summary(List<Topics.Partition> partitions, Logs logs) {
+        Topics.Summary summary = Topics.Summary.of(partitions);
+        return new TopicSummary(
+                partitions.get(0).id().topic(),
+                kafkaText(partitions.get(0).topicId()),
+                summary.partitions(),
+                summary.replicationFactor(),
+                summary.underReplicated(),
+                summary.leaderless(),
+                sum(partitions, logs::records),
+                sum(partitions, logs::size));
+    }
+
+    /** Formats a topic id as Kafka's tools do. */
+    private static String kafkaText(UUID id) {
+        ByteBuffer bytes =
+                ByteBuffer.allocate(16).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
+    }
+
+    /** Returns null if a part is unknown. */
+    private static @Nullable Long sum(
+            List<Topics.Partition> partitions, Function<Topics.Partition, @Nullable Long> part) {
+        long sum = 0;
+        for (Topics.Partition partition : partitions) {
+            Long value = part.apply(partition);
+            if (value == null) {
+                return null;
+            }
+            sum += value;
+        }
+        return sum;
+    }
+
+    private static Page<PartitionStatus> partitions(Call call) {
+        return PARTITION_ORDERS.page(call.parameters(), Topics.of(call.session(), call.name("topic")), some -> {
+            Logs logs = Logs.read(call, some);
+            return some.stream().map(partition -> status(partition, logs)).toList();
+        });
+    }
+
+    private static PartitionStatus status(Topics.Partition partition, Logs logs) {
+        Offsets.Range range = logs.ranges().get(partition.id());
+        return new PartitionStatus(
+                PartitionPlacement.of(partition),
+                range == null ? null : range.start(),
+                range == null ? null : range.end(),
+                logs.size(partition));
+    }
+
+    private static CreatedName create(Call call, NewTopic topic) {
+        TopicChanges.create(
+                call.session(),
+                topic.name(),
+                Objects.requireNonNullElse(topic.partitions(), CLUSTER_DEFAULT),
+                Objects.requireNonNullElse(topic.replicationFactor(), CLUSTER_DEFAULT)
+                        .shortValue(),
+                topic.configs());
+        return new CreatedName(topic.name());
+    }
+}

@@ -1,0 +1,6 @@
+package io.rowlock.http.json;
+
+/** The body of the console's login. */
+public record Login(
+        @Input(required = true) String username,
+        @Input(required = true) String password) {}

@@ -1,0 +1,12 @@
+package io.rowlock.http.json;
+
+import org.jspecify.annotations.Nullable;
+
+/** The user of a request, as the console's login sees it. */
+@Schema(name = "Session")
+public record SessionStatus(
+        boolean secured,
+        boolean authenticated,
+
+        @Schema("The principal, such as User:ada.") @Nullable
+        String user) {}

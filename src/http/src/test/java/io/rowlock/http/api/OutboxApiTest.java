@@ -1,0 +1,81 @@
+package io.rowlock.http.api;
+
+import static io.rowlock.http.api.ApiClient.each;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.http.HttpFixture;
+import io.rowlock.postgres.EmbeddedPostgres;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.sql.InstallScript;
+import io.rowlock.sql.SourceSettings;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads the tables of an outbox that no node relays. */
+@LongTier
+class OutboxApiTest {
+
+    @Test
+    void rowsAreShownByTheRightsOnTheirTopics(@TempDir Path database, @TempDir Path data) throws Exception {
+        try (EmbeddedPostgres postgres = EmbeddedPostgres.launch(database);
+                HttpFixture fixture = new HttpFixture(data, 1)) {
+            postgres.awaitReady(Wait.TIMEOUT);
+            SourceSettings source =
+                    new SourceSettings("shop", postgres.jdbcUrl(), postgres.username(), postgres.password(), null);
+            try (Connection connection = source.connect();
+                    Statement statement = connection.createStatement()) {
+                InstallScript.install(connection);
+                statement.execute("""
+                        SELECT rowlock.produce(topic, 'k', 'v') FROM unnest('{read,read,secret}'::text[]) AS topic;
+                        INSERT INTO rowlock.outbox_parked (id, created_at, size, role_name, topic, value, reason, message)
+                        SELECT 9007199254740992 + n, now(), 1, 'shop', topic, convert_to(repeat('€', 500), 'UTF8'), 'DENIED', 'm'
+                        FROM unnest('{secret,described,read}'::text[]) WITH ORDINALITY AS t (topic, n)""");
+            }
+            fixture.secure();
+            fixture.cluster().setPassword("ada", "password");
+            fixture.cluster().allow("ada", AclOperation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+            fixture.cluster().allow("ada", AclOperation.DESCRIBE, ResourceType.TOPIC, "described");
+            fixture.cluster().allow("ada", AclOperation.READ, ResourceType.TOPIC, "read");
+            ApiClient ada =
+                    ApiClient.serve(fixture, 1, Map.of("shop", source::connect)).as("ada", "password");
+
+            assertThat(each(ada.get("/outboxes/shop/backlog"), "/records")).containsExactly("2");
+            JsonNode parked = ada.get("/outboxes/shop/parked");
+            assertThat(each(parked, "/id")).containsExactly("9007199254740994", "9007199254740995");
+            assertThat(each(parked, "/value/size")).containsExactly("", "1500");
+            assertThat(parked.at("/items/1/value/text").asText()).isEqualTo("€".repeat(1024 / 3));
+            assertThat(each(ada.get("/outboxes/shop/parked?skip=1"), "/topic")).containsExactly("read");
+            assertThat(ada.get("/outboxes/shop/parked?skip=2").get("total").asInt())
+                    .isEqualTo(2);
+
+            retriesAndDiscardsWithAlterAndWrite(fixture, ada);
+        }
+    }
+
+    private static void retriesAndDiscardsWithAlterAndWrite(HttpFixture fixture, ApiClient ada) {
+        String secret = "/outboxes/shop/parked/9007199254740993";
+        String described = "/outboxes/shop/parked/9007199254740994";
+        String read = "/outboxes/shop/parked/9007199254740995";
+        fixture.cluster().allow("ada", AclOperation.WRITE, ResourceType.TOPIC, "read");
+        assertThat(ada.problem(403, "POST", read + "/retry", "")).contains("Alter on the cluster");
+        fixture.cluster().allow("ada", AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+        assertThat(ada.problem(403, "DELETE", described, "")).contains("write on the topic described");
+        ada.expect(404, "DELETE", secret, "");
+
+        ada.expect(204, "POST", read + "/retry", "");
+        ada.expect(404, "POST", read + "/retry", "");
+        fixture.cluster().allow("ada", AclOperation.WRITE, ResourceType.TOPIC, "described");
+        ada.expect(204, "DELETE", described, "");
+
+        assertThat(each(ada.get("/outboxes/shop/backlog"), "/records")).containsExactly("3");
+        assertThat(each(ada.get("/outboxes/shop/parked"), "/id")).isEmpty();
+    }
+}

@@ -1,0 +1,57 @@
+package io.rowlock.log;
+
+import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.producer.ProducerState;
+import io.rowlock.ports.Clock;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The producers that have written to a log, and their open transactions. Confined to the partition's owner thread.
+ */
+public final class LogProducers {
+
+    private final ProducerState producers;
+    private final LogContents contents;
+    private final Clock clock;
+
+    LogProducers(ProducerState producers, LogContents contents, Clock clock) {
+        this.producers = producers;
+        this.contents = contents;
+        this.clock = clock;
+    }
+
+    /**
+     * The offset below which every transaction has a marker below {@code highWatermark}. An open transaction holds it no
+     * lower than the log start offset. The high watermark may decrease only with a truncation.
+     */
+    public long lastStableOffset(long highWatermark) {
+        producers.onHighWatermark(highWatermark);
+        return Math.min(highWatermark, Math.max(producers.firstUnstableOffset(), contents.logStartOffset()));
+    }
+
+    /** Removes the producers that have not written within {@code producer.id.expiration.ms}. */
+    public void expireProducers() {
+        producers.expire(clock.wallMillis());
+    }
+
+    /** The producers in the producer state. */
+    public List<ActiveProducer> activeProducers() {
+        return producers.active();
+    }
+
+    /** The state of one producer, including staged batches, or null if it is unknown. */
+    public @Nullable ActiveProducer activeProducer(long producerId) {
+        return producers.active(producerId);
+    }
+
+    /** The producers that have an open transaction, by its first offset. */
+    public List<ActiveProducer> openTransactions() {
+        return producers.withOpenTransaction();
+    }
+
+    /** The number of producers in the producer state. */
+    public int producerCount() {
+        return producers.count();
+    }
+}

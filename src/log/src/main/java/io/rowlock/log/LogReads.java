@@ -1,0 +1,59 @@
+package io.rowlock.log;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The reads of a log. Thread-safe. A read whose segment was removed meanwhile is repeated on a newer view.
+ */
+public final class LogReads {
+
+    private final RetryingLookup lookup;
+
+    LogReads(Supplier<LogView> latest) {
+        this.lookup = new RetryingLookup(latest);
+    }
+
+    /**
+     * Reads complete batches, from the one that contains {@code offset} to the last that ends below
+     * {@code upperBoundOffset}. Thread-safe. May block on the disk unless {@link LogView#isHot} is true.
+     *
+     * @param maxBytes the size limit; the result can be smaller at a segment's end or at an index boundary
+     * @param atLeastOneBatch whether to return the first batch even if it exceeds the limit
+     */
+    public ReadResult read(LogView from, long offset, long upperBoundOffset, int maxBytes, boolean atLeastOneBatch)
+            throws IOException {
+        return Objects.requireNonNull(lookup.find(
+                from, each -> LogReader.read(each, offset, upperBoundOffset, maxBytes, atLeastOneBatch, false)));
+    }
+
+    /**
+     * Like {@link #read}, and includes the aborted transactions among the records. Both come from the same view, because
+     * compaction removes an index entry after its records.
+     */
+    public ReadResult readCommitted(
+            LogView from, long offset, long lastStableOffset, int maxBytes, boolean atLeastOneBatch)
+            throws IOException {
+        return Objects.requireNonNull(lookup.find(
+                from, each -> LogReader.read(each, offset, lastStableOffset, maxBytes, atLeastOneBatch, true)));
+    }
+
+    /**
+     * Returns the first record below {@code upperBoundOffset} whose timestamp is at or after {@code timestamp}, or
+     * null. Decompresses batches to find it. Thread-safe. Blocks on the disk.
+     */
+    public @Nullable TimestampOffset offsetForTimestamp(LogView from, long timestamp, long upperBoundOffset)
+            throws IOException {
+        return lookup.find(from, each -> new TimestampSearch(each).firstAtOrAfter(timestamp, upperBoundOffset));
+    }
+
+    /**
+     * Returns the first record with the largest timestamp below {@code upperBoundOffset} (KIP-734), or null.
+     * Thread-safe. Blocks on the disk.
+     */
+    public @Nullable TimestampOffset maxTimestampOffset(LogView from, long upperBoundOffset) throws IOException {
+        return lookup.find(from, each -> new TimestampSearch(each).maxTimestampRecord(upperBoundOffset));
+    }
+}

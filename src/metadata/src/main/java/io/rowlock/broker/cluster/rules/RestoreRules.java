@@ -1,0 +1,181 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
+import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
+import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
+import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
+import io.rowlock.broker.cluster.rules.MetadataChange.TimelineStarted;
+import io.rowlock.broker.cluster.rules.MetadataChange.TopicConfigsChanged;
+import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
+import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.cluster.store.TimelinePosition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * Handles a store that was restored to an older state. A node that has seen more starts a new timeline. It writes back
+ * the topics and configs of its image, moves all counters past anything the lost timeline may have used, and makes
+ * every partition leaderless. {@link RecoveryRules} then elects leaders from what the replicas hold.
+ * {@link EntryRestoreRules} handles users and ACLs.
+ */
+public final class RestoreRules {
+
+    private final MetadataTransaction tx;
+    private final MetadataImage image;
+    private final boolean imageWins;
+    private final Map<PartitionId, StoredPartition> stored;
+    private final int epochsToSkip;
+    private final Map<PartitionId, PartitionInfo> created = new LinkedHashMap<>();
+    private final Set<UUID> reassigned = new HashSet<>();
+
+    private RestoreRules(MetadataTransaction tx, TimelinePosition seen, RollbackCheck check, MetadataImage image) {
+        this.tx = tx;
+        this.image = image;
+        this.imageWins = check.isBehind(image);
+        this.stored = tx.read().allPartitions();
+        this.epochsToSkip = check.epochsToSkip(seen, image);
+    }
+
+    /**
+     * Brings the store in line with a node that has seen {@code seen}. Does nothing if that is part of the current timeline.
+     *
+     * @param check read under the cluster lock
+     * @return the topics that cannot be written back, because other topics have their names now
+     */
+    public static List<String> reconcile(
+            MetadataTransaction tx, TimelinePosition seen, RollbackCheck check, LastSeenMetadata node) {
+        if (!check.continues(seen)) {
+            return startTimeline(tx, seen, check, node);
+        }
+        if (!check.isSameTimeline(seen)) {
+            // Another node started the new timeline. This one may know of rights or replicas that the other did not.
+            EntryRestoreRules.onTimelineJoined(tx, node, seen);
+            RecoveryStatus status = tx.read().recoveryStatus();
+            if (status.anyRecovering() && seen.version() > status.assignmentsKnownUntil()) {
+                searchDirectories(
+                        tx,
+                        node,
+                        tx.read().allPartitions().values().stream()
+                                .map(StoredPartition::info)
+                                .toList());
+            }
+        }
+        return List.of();
+    }
+
+    /** Like {@link #reconcile}, for a store that is known to lack what the node has seen. */
+    public static List<String> startTimeline(
+            MetadataTransaction tx, TimelinePosition seen, RollbackCheck check, LastSeenMetadata node) {
+        return new RestoreRules(tx, seen, check, node.image()).restore(seen, check, node);
+    }
+
+    private List<String> restore(TimelinePosition seen, RollbackCheck check, LastSeenMetadata node) {
+        List<String> nameTaken = restoreTopics();
+        if (imageWins) {
+            tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
+        }
+        List<PartitionInfo> all = new ArrayList<>(created.values());
+        tx.update(stored, (id, row) -> {
+            PartitionInfo known = reassigned.contains(id.topicId()) ? image.partition(id) : null;
+            PartitionInfo next = recovering(id, row.info(), known == null ? row.info() : known);
+            all.add(next);
+            return new StoredPartition(next, PartitionInfo.NO_LEADER);
+        });
+        long version = check.newTimelineBaseVersion(seen);
+        tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
+        EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
+        long assignmentsKnownUntil = check.assignmentsKnownUntil(image);
+        retireProducerIds(node);
+        tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));
+        if (!all.isEmpty() && seen.version() > assignmentsKnownUntil) {
+            searchDirectories(tx, node, all);
+        }
+        return nameTaken;
+    }
+
+    /** The node may know a higher floor than the store, if the same backup was restored before. */
+    private void retireProducerIds(LastSeenMetadata node) {
+        long known = Math.max(
+                ProducerIdFloor.of(node.imageOrSnapshot()), node.sequences().floor());
+        long floor = Math.max(tx.read().nextProducerId(), known) + RollbackCheck.PRODUCER_IDS_MARGIN;
+        tx.add(new ProducerIdsAllocated(floor));
+        ProducerIdFloor.set(tx.entries(), floor);
+    }
+
+    /** Adds the topics and partitions that the store lacks. Deletes nothing. */
+    private List<String> restoreTopics() {
+        Map<UUID, StoredTopic> byId = new HashMap<>();
+        Set<String> takenNames = new HashSet<>();
+        for (StoredTopic topic : tx.read()
+                .topics(
+                        image.topics().stream().map(TopicInfo::id).toList(),
+                        image.topics().stream().map(TopicInfo::name).toList())) {
+            byId.put(topic.id(), topic);
+            takenNames.add(TopicInfo.collisionKey(topic.name()));
+        }
+        List<String> nameTaken = new ArrayList<>();
+        List<StoredTopic> missing = new ArrayList<>();
+        List<StoredTopic> reconfigured = new ArrayList<>();
+        for (TopicInfo topic : image.topics()) {
+            StoredTopic existing = byId.get(topic.id());
+            if (existing == null && !takenNames.add(TopicInfo.collisionKey(topic.name()))) {
+                nameTaken.add(topic.name());
+                continue;
+            }
+            if (existing == null) {
+                missing.add(StoredTopic.of(topic));
+            } else if (imageWins) {
+                reconfigured.add(existing.withConfigs(topic.configs()));
+                reassigned.add(topic.id());
+            }
+            for (PartitionInfo p : topic.partitions()) {
+                PartitionId id = new PartitionId(topic.id(), p.index());
+                if (!stored.containsKey(id)) {
+                    created.put(id, recovering(id, p, p));
+                }
+            }
+        }
+        tx.add(new TopicsCreated(missing));
+        tx.add(new TopicConfigsChanged(reconfigured));
+        tx.add(new PartitionsCreated(created));
+        return nameTaken;
+    }
+
+    /** The partition without leader, ISR and ELR, on the replicas of {@code placement}. Its nodes report offline replicas again. */
+    private PartitionInfo recovering(PartitionId id, PartitionInfo p, PartitionInfo placement) {
+        PartitionInfo known = image.partition(id);
+        int leaderEpoch = Math.max(p.leaderEpoch(), known == null ? -1 : known.leaderEpoch());
+        return new PartitionInfo(
+                p.index(),
+                PartitionInfo.NO_LEADER,
+                leaderEpoch + epochsToSkip + 1,
+                Math.max(p.partitionEpoch(), placement.partitionEpoch()) + 1,
+                placement.replicas(),
+                List.of(),
+                List.of(),
+                placement.addingReplicas(),
+                placement.removingReplicas(),
+                EligibleLeaderReplicas.NONE);
+    }
+
+    /** Has every node that may hold records list its partition directories. */
+    private static void searchDirectories(
+            MetadataTransaction tx, LastSeenMetadata node, List<PartitionInfo> partitions) {
+        Set<Integer> nodeIds = tx.read().nodes().serving();
+        nodeIds.addAll(node.nodes());
+        partitions.forEach(p -> nodeIds.addAll(p.replicas()));
+        tx.add(new DirectorySearchStarted(nodeIds));
+    }
+}

@@ -1,0 +1,62 @@
+package io.rowlock.broker.cluster.store;
+
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.async.Stages;
+import java.time.Duration;
+
+/** Logs a recurring failure: its start, a reminder every minute, and its end. Not thread-safe. */
+public final class OutageLogger {
+
+    private static final Duration REMINDER = Duration.ofSeconds(60);
+
+    private final Clock clock;
+    private final System.Logger log;
+    private final String subject;
+    private boolean failing;
+    private long sinceNanos;
+    private long loggedNanos;
+    private long failures;
+
+    /** @param subject the operation that starts each message, such as "Reading the metadata store" */
+    public OutageLogger(Clock clock, System.Logger log, String subject) {
+        this.clock = clock;
+        this.log = log;
+        this.subject = subject;
+    }
+
+    public void failed(Throwable failure) {
+        long now = clock.monotonicNanos();
+        failures++;
+        if (!failing) {
+            failing = true;
+            sinceNanos = now;
+            loggedNanos = now;
+            log.log(System.Logger.Level.WARNING, subject + " failed: " + reason(failure));
+        } else if (now - loggedNanos >= REMINDER.toNanos()) {
+            loggedNanos = now;
+            log.log(
+                    System.Logger.Level.WARNING,
+                    subject + " has failed " + failures + " times in "
+                            + Duration.ofNanos(now - sinceNanos).toSeconds() + " s: " + reason(failure));
+        }
+    }
+
+    public void succeeded() {
+        if (failing) {
+            failing = false;
+            log.log(
+                    System.Logger.Level.INFO,
+                    subject + " works again after "
+                            + Duration.ofNanos(clock.monotonicNanos() - sinceNanos)
+                                    .toMillis() + " ms and " + failures
+                            + " failures");
+            failures = 0;
+        }
+    }
+
+    public static String reason(Throwable failure) {
+        Throwable cause = Stages.cause(failure);
+        String message = cause.getMessage();
+        return message == null ? cause.toString() : message;
+    }
+}

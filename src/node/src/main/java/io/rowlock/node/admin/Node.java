@@ -1,7 +1,0 @@
-package io.rowlock.node.admin;
-
-import io.rowlock.client.internal.network.BrokerAddress;
-import org.jspecify.annotations.Nullable;
-
-/** A registered node, with its address on the session's listener. */
-public record Node(int id, BrokerAddress address, @Nullable String rack, boolean up) {}

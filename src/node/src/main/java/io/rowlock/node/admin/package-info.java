@@ -1,5 +1,0 @@
-/** Administrative operations over Kafka's protocol, which the command line and the HTTP API share. */
-@NullMarked
-package io.rowlock.node.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Produces, reads, tails, searches and redrives records for the HTTP API. */
-@NullMarked
-package io.rowlock.node.api.records;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The {@code cluster} command: describes the nodes, and moves replicas between them. */
-@NullMarked
-package io.rowlock.node.cli.cluster;
-
-import org.jspecify.annotations.NullMarked;

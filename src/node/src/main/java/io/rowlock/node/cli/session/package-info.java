@@ -1,5 +1,0 @@
-/** The options and connections with which a command reaches a cluster. */
-@NullMarked
-package io.rowlock.node.cli.session;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The input, output and failures of the commands that talk to a cluster. */
-@NullMarked
-package io.rowlock.node.cli.terminal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Mounts the HTTP features behind the login, the origin checks and the limits. */
-@NullMarked
-package io.rowlock.node.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,184 @@
+package io.rowlock.cli.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.handler.ssl.ClientAuth;
+import io.rowlock.broker.BrokerInProcess;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.broker.security.sasl.SaslBroker;
+import io.rowlock.cli.CommandRun;
+import io.rowlock.net.tls.ServerTls;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
+import io.rowlock.testkit.TestCertificate;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SecurityCommandsTest {
+
+    private static final String ODD_PASSWORD = "p\u00e4ss \"w\\ord\";";
+
+    @TempDir
+    Path directory;
+
+    private SaslBroker start() throws Exception {
+        Map<String, String> settings = Map.of(
+                "super.users",
+                "User:admin",
+                "allow.everyone.if.no.acl.found",
+                "false",
+                "connection.failed.authentication.delay.ms",
+                "0");
+        return new SaslBroker(directory.resolve("data"), SaslBroker.PASSWORD_MECHANISMS, settings, "admin", "bob");
+    }
+
+    private static CommandRun anonymous(SaslBroker broker) {
+        return new CommandRun(
+                String.valueOf(broker.clientSettings("PLAIN", "", "").get("bootstrap.servers")));
+    }
+
+    private static CommandRun as(SaslBroker broker, String user, String password) {
+        return anonymous(broker).variable("ROWLOCK_CLI_USER", user).variable("ROWLOCK_CLI_PASSWORD", password);
+    }
+
+    private static CommandRun as(SaslBroker broker, String user) {
+        return as(broker, user, SaslBroker.password(user));
+    }
+
+    @Test
+    void aUserLogsInWithItsCurrentPasswordOnly() throws Exception {
+        try (SaslBroker broker = start()) {
+            as(broker, "admin").input("\ufeff" + ODD_PASSWORD + "\r\n").run("user create alice");
+            as(broker, "alice", ODD_PASSWORD).run("topic list");
+            assertThat(as(broker, "admin").run("user list").out())
+                    .containsPattern("alice +SCRAM-SHA-256,SCRAM-SHA-512");
+            assertThat(as(broker, "admin")
+                            .input("x")
+                            .start("user create alice")
+                            .expect(1)
+                            .err())
+                    .contains("exists");
+            assertThat(as(broker, "admin")
+                            .typing("a", "b")
+                            .start("user set-password alice")
+                            .expect(2)
+                            .err())
+                    .contains("differ");
+
+            as(broker, "admin").typing("new", "new").run("user set-password alice");
+            assertThat(as(broker, "alice", ODD_PASSWORD)
+                            .start("topic list --sasl-mechanism scram-sha-256")
+                            .expect(4)
+                            .err())
+                    .doesNotContain("w\\ord");
+            anonymous(broker).typing("new").run("topic list --user alice --sasl-mechanism plain");
+
+            as(broker, "admin").run("user delete alice --yes");
+            as(broker, "alice", "new").start("topic list").expect(4);
+            assertThat(anonymous(broker).start("topic list").expect(3).err()).contains("TLS and SASL options");
+            assertThat(anonymous(broker)
+                            .start("topic list --user bob")
+                            .expect(2)
+                            .err())
+                    .contains("ROWLOCK_CLI_PASSWORD");
+        }
+    }
+
+    @Test
+    void aclsApplyToTheCommands() throws Exception {
+        try (SaslBroker broker = start()) {
+            as(broker, "admin").run("topic create shop.orders");
+            assertThat(as(broker, "bob")
+                            .input("x")
+                            .start("produce shop.orders")
+                            .expect(4)
+                            .err())
+                    .contains("TOPIC_AUTHORIZATION_FAILED");
+            as(broker, "bob").start("acl list").expect(4);
+
+            as(broker, "admin").run("acl create --principal bob -o read,write --topic shop. --prefixed");
+            as(broker, "bob").input("x").run("produce shop.orders");
+            for (String denied : List.of(
+                    "topic trim shop.orders --before latest --yes",
+                    "quota list",
+                    "quota set --principal bob producer_byte_rate=1GB",
+                    "transaction abort billing --yes")) {
+                assertThat(as(broker, "bob").start(denied).expect(4).err()).contains("AUTHORIZATION_FAILED");
+            }
+            assertThat(as(broker, "bob").run("topic describe shop.orders").err())
+                    .contains("Cannot describe the settings");
+            assertThat(as(broker, "admin")
+                            .start("acl delete --principal bob -o Write")
+                            .expect(2)
+                            .err())
+                    .contains("Delete 1 ACL?");
+            as(broker, "admin").start("acl delete --yes").expect(2);
+
+            as(broker, "admin").run("acl delete --principal bob -o Write --yes");
+            assertThat(as(broker, "admin").run("acl list").out()).isEqualTo("""
+                    PRINCIPAL  PERMISSION  OPERATION  RESOURCE-TYPE  PATTERN   NAME   HOST
+                    User:bob   allow       read       topic          prefixed  shop.  *
+                    """);
+            as(broker, "bob").input("x").start("produce shop.orders").expect(4);
+        }
+    }
+
+    @Test
+    void aRebalanceRejectsAUserWhoCannotSeeEveryTopic() throws Exception {
+        try (SaslBroker broker = start()) {
+            as(broker, "admin").input("x").run("produce hidden");
+            as(broker, "admin").run("acl create --principal bob -o all --cluster");
+
+            assertThat(as(broker, "bob").start("cluster rebalance").expect(4).err())
+                    .contains("describe the topic hidden");
+        }
+    }
+
+    @Test
+    void readsAPropertiesFileAsAnEditorSavesIt() throws Exception {
+        try (SaslBroker broker = start()) {
+            String text =
+                    broker.clientSettings("SCRAM-SHA-256", "admin", SaslBroker.password("admin")).entrySet().stream()
+                            .map(setting -> setting.getKey() + "=" + setting.getValue())
+                            .collect(Collectors.joining("\r\n", "\ufeff", "\r\nsasl.kerberos.service.name=kafka"));
+            Path file = Files.writeString(directory.resolve("admin.properties"), text);
+
+            CommandRun run = anonymous(broker).run("user list --command-config", file.toString());
+
+            assertThat(run.out()).contains("bob");
+            assertThat(run.err()).contains("sasl.kerberos.service.name, which is not supported");
+        }
+    }
+
+    @Test
+    void trustsOnlyTheGivenAuthority() throws Exception {
+        TestCertificate authority = TestCertificate.authority("CN=authority");
+        ServerTls tls = ServerTls.of(authority.issue("CN=broker").keyManagers(), null, ClientAuth.NONE);
+        Path trusted = Files.writeString(directory.resolve("ca.pem"), authority.certificatePem());
+        Path other = Files.writeString(
+                directory.resolve("other.pem"),
+                TestCertificate.authority("CN=other").certificatePem());
+        try (BrokerInProcess broker = new BrokerInProcess(
+                directory.resolve("data"),
+                new InMemoryMetadataStore(new SystemClock(), new SystemRandom()),
+                Map.of(),
+                new ListenerSecurity(SecurityProtocol.SSL, List.of(), tls))) {
+            assertThat(new CommandRun(broker.bootstrap())
+                            .run("topic list --json --tls-ca", trusted.toString())
+                            .out())
+                    .isEqualTo("[]\n");
+            assertThat(new CommandRun(broker.bootstrap())
+                            .start("topic list --tls-ca", other.toString())
+                            .expect(4)
+                            .err())
+                    .contains("certificate");
+        }
+    }
+}

@@ -1,0 +1,164 @@
+package io.rowlock.cli.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.cli.CommandRun;
+import io.rowlock.cli.OnOneNode;
+import io.rowlock.testkit.port.FreePorts;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TopicCommandTest extends OnOneNode {
+
+    @Test
+    void createsDescribesAltersAndDeletes() {
+        assertThat(run("topic create orders -p 2 -c retention.ms=60000 -c cleanup.policy=compact,delete"))
+                .isEqualTo("Created the topic orders.\n");
+        command().input("a\nb\n").run("produce orders -p 1 -k key");
+        run("topic alter orders --partitions 3 --config segment.ms=3600000 --delete-config retention.ms --yes");
+
+        assertThat(run("topic describe orders")).isEqualTo("""
+                TOPIC               orders
+                PARTITION-COUNT     3
+                REPLICATION-FACTOR  1
+                LEADERLESS          0
+                UNDER-REPLICATED    0
+
+                PARTITION  LEADER  REPLICAS  ISR  START-OFFSET  END-OFFSET
+                0          1       1         1    0             0
+                1          1       1         1    0             2
+                2          1       1         1    0             0
+
+                CONFIG          VALUE           SOURCE
+                cleanup.policy  compact,delete  topic
+                segment.ms      3600000         topic
+                """);
+        assertThat(command().run("topic describe orders --all-configs --json").column("configs", "config"))
+                .contains("retention.ms");
+        assertThat(run("topic --json list"))
+                .contains("{\"topic\":\"orders\",\"partitionCount\":3,\"replicationFactor\":1,");
+
+        run("topic delete orders --yes");
+        assertThat(run("topic list")).doesNotContain("orders");
+    }
+
+    @Test
+    void createsSeveralTopicsWithDurationsAndSizes() {
+        assertThat(run("topic create one two -c retention.ms=7d"))
+                .isEqualTo("Created the topic one.\nCreated the topic two.\n");
+        run("topic alter two -c retention.bytes=1GiB");
+
+        assertThat(command().run("topic describe two --json").column("configs", "value"))
+                .containsExactly("1073741824", "604800000");
+    }
+
+    @Test
+    void trimsBeforeAnOffsetOrATime() {
+        run("topic create long -p 2");
+        command()
+                .input("{\"value\":0,\"timestamp\":1}\n{\"value\":1,\"timestamp\":2}\n{\"value\":2}")
+                .run("produce long -p 0 --from-json");
+        command().input("other").run("produce long -p 1");
+
+        assertThat(fail(2, "topic trim long --before 1")).contains("NEW-START-OFFSET", "confirm with --yes");
+        assertThat(fail(1, "topic trim long --before 4 --yes")).contains("No partition has reached offset 4");
+        assertThat(run("topic trim long --before latest --dry-run")).hasLineCount(3);
+        assertThat(run("topic trim long --before 1 -p 0 --yes --json"))
+                .isEqualTo("[{\"partition\":0,\"oldStartOffset\":0,\"newStartOffset\":1}]\n");
+        assertThat(run("consume long -e").lines()).containsExactlyInAnyOrder("1", "2", "other");
+        run("topic trim-prefix long --before 7d --yes");
+        assertThat(run("consume long -e").lines()).containsExactlyInAnyOrder("2", "other");
+        assertThat(command().run("topic trim long --before 7d").err()).contains("no records before");
+
+        run("topic alter long -c cleanup.policy=compact");
+        assertThat(fail(1, "topic trim long --before latest --yes")).contains("cleanup.policy must include delete");
+    }
+
+    @Test
+    void doesNotTrimATopicThatWasCreatedAgainDuringTheConfirmation() {
+        command().input("old").run("produce replaced");
+        CommandRun trim = command().typing("y").beforeAnswering(() -> {
+            run("topic delete replaced --yes");
+            command().input("new").run("produce replaced");
+        });
+
+        assertThat(trim.start("topic trim replaced --before latest").expect(1).err())
+                .contains("deleted in the meantime");
+        assertThat(run("consume replaced -e")).isEqualTo("new\n");
+    }
+
+    @Test
+    void deletesOnlyAfterConfirmation() {
+        run("topic create precious");
+
+        assertThat(fail(2, "topic delete precious")).contains("confirm with --yes");
+        assertThat(command().typing("").start("topic delete precious").expect(1).err())
+                .contains("[y/N]", "Nothing was changed.");
+        assertThat(fail(1, "topic delete precious misspelled --yes")).contains("The topic misspelled does not exist");
+        assertThat(fail(2, "topic alter precious -p 2 -c retention.ms=1")).contains("cannot be removed");
+        assertThat(run("topic describe precious"))
+                .contains("PARTITION-COUNT     1")
+                .doesNotContain("retention.ms");
+
+        assertThat(command().typing("y").run("topic delete precious").out()).isEqualTo("Deleted the topic precious.\n");
+    }
+
+    @Test
+    void createsAnExistingTopicOnlyIfAllowed() {
+        run("topic create twice");
+
+        assertThat(fail(1, "topic create twice")).contains("TOPIC_ALREADY_EXISTS");
+        assertThat(run("topic create twice --if-not-exists --json"))
+                .isEqualTo("{\"topic\":\"twice\",\"created\":false}\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            1 | topic create a/b                           | INVALID_TOPIC
+            1 | topic create wide -r 2                     | INVALID_REPLICATION_FACTOR
+            1 | topic create odd -c retention.msec=1       | retention.msec
+            1 | topic describe missing                     | does not exist
+            2 | topic alter missing                        | nothing to change
+            2 | topic create                               | See rowlock topic create --help.
+            2 | topic list extra                           | extra
+            2 | topic                                      | Missing required subcommand
+            2 | topic list --timeout soon                  | such as 30s
+            2 | topic list -b no-port                      | use host:port
+            2 | topic list --command-config missing.config | cannot be read
+            """)
+    void explainsAFailure(int exitCode, String line, String message) {
+        assertThat(fail(exitCode, line)).contains(message).doesNotContain("\tat ");
+    }
+
+    @Test
+    void failsAtOnceIfNoBootstrapServerListens() {
+        String unused = "127.0.0.1:" + FreePorts.take();
+
+        assertThat(fail(3, "topic list --timeout 1h -b", unused))
+                .contains(unused, "Check --bootstrap-server")
+                .hasLineCount(1);
+        run("topic list -b", unused + "," + bootstrap());
+    }
+
+    @Test
+    void everyCommandHasHelpAndCompletion() {
+        for (String line : List.of(
+                "topic create",
+                "produce",
+                "consume",
+                "group reset-offsets",
+                "transaction abort",
+                "schema register",
+                "quota set",
+                "profile set",
+                "user create",
+                "acl delete",
+                "cluster drain")) {
+            assertThat(run(line + " --help")).contains("Usage: rowlock " + line, "--bootstrap-server");
+        }
+        assertThat(run("consume --help")).contains("%p partition", "'%s\\n'");
+        assertThat(run("completion")).contains("complete -F _complete_rowlock", "reset-offsets", "--max-moves");
+    }
+}

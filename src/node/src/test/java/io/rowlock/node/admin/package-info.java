@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.api;
-
-import org.jspecify.annotations.NullMarked;

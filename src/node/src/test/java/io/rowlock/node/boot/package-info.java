@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.boot;
-
-import org.jspecify.annotations.NullMarked;

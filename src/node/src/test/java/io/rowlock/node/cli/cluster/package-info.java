@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.cli.cluster;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.cli.plan;
-
-import org.jspecify.annotations.NullMarked;

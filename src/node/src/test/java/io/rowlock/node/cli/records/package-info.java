@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.cli.records;
-
-import org.jspecify.annotations.NullMarked;

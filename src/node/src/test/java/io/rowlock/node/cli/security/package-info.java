@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.cli.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.cli.terminal;
-
-import org.jspecify.annotations.NullMarked;

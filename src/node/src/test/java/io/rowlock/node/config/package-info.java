@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.console;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.database;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Compares the coordinator's stores in PostgreSQL with those in memory, under random calls. */
-@NullMarked
-package io.rowlock.node.group.model;
-
-import org.jspecify.annotations.NullMarked;

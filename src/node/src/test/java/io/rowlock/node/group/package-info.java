@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.group;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.http;
-
-import org.jspecify.annotations.NullMarked;

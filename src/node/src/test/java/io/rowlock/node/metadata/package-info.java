@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.metadata;
-
-import org.jspecify.annotations.NullMarked;

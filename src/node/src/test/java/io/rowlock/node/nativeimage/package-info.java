@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.nativeimage;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.postgres;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.rebuild;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.rowlock.node.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,309 @@
+package io.rowlock.store.group;
+
+import static io.rowlock.protocol.acl.PatternType.LITERAL;
+import static io.rowlock.protocol.acl.PatternType.PREFIXED;
+import static io.rowlock.protocol.acl.Permission.ALLOW;
+import static io.rowlock.protocol.acl.Permission.DENY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.agroal.api.AgroalDataSource;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.security.NodeSecurity;
+import io.rowlock.broker.cluster.store.ElectionOutcome;
+import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.NodeRegistration;
+import io.rowlock.broker.cluster.store.PartitionProgress;
+import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.broker.coordinator.store.group.CommittedOffset;
+import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
+import io.rowlock.broker.coordinator.store.slot.SlotGrant;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.store.coordinator.PostgresCoordinatorStore;
+import io.rowlock.store.metadata.PostgresMetadataStore;
+import io.rowlock.store.metadata.PostgresResource;
+import io.rowlock.store.metadata.TestDatabase;
+import io.rowlock.testkit.wait.Wait;
+import jakarta.inject.Inject;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code rowlock.consume} in the cluster's database, together with the stores. */
+@QuarkusTest
+@QuarkusTestResource(PostgresResource.class)
+class ClusterPositionsTest extends ConsumeContract {
+
+    private static final OffsetKey KEY = new OffsetKey("g", TOPIC, 0);
+
+    private final AgroalDataSource dataSource;
+    private final PostgresMetadataStore metadata;
+    private final PostgresCoordinatorStore groups;
+    private final long[] epochs = new long[3];
+    private Map<Integer, Long> held = Map.of();
+
+    @Inject
+    ClusterPositionsTest(AgroalDataSource dataSource, PostgresMetadataStore metadata, PostgresCoordinatorStore groups) {
+        this.dataSource = dataSource;
+        this.metadata = metadata;
+        this.groups = groups;
+    }
+
+    @BeforeEach
+    void createCluster() throws Exception {
+        TestDatabase.empty(dataSource);
+        register(1);
+        register(2);
+        Wait.result(metadata.createTopics(
+                List.of(new NewTopic(TOPIC, "t", false, List.of(List.of(1, 2), List.of(1, 2)), Map.of()))));
+        takeSlots(1);
+    }
+
+    @Override
+    Connection connect() throws SQLException {
+        return dataSource.getConnection();
+    }
+
+    private void register(int id) {
+        NodeRegistration node = new NodeRegistration(id, new UUID(id, id), null, Map.of(), Duration.ofMinutes(5));
+        epochs[id] = ((Registered) Wait.result(metadata.register(node))).brokerEpoch();
+    }
+
+    private void takeSlots(int node) throws Exception {
+        held = SlotGrant.epochs(
+                Wait.result(groups.takeSlots(node, epochs[node], PostgresGroupViewsTest.epochs(groups), true)));
+        assertThat(held).hasSize(CoordinatorSlots.COUNT);
+    }
+
+    private static OffsetCommit offset(OffsetKey key, long offset, boolean fromMember) {
+        return new OffsetCommit(key, offset, -1, "", null, fromMember);
+    }
+
+    /** Returns the keys that are positions. */
+    private Set<OffsetKey> commit(OffsetCommit... commits) {
+        Map<Integer, Long> slot = Map.of(CoordinatorSlots.of("g"), held.getOrDefault(CoordinatorSlots.of("g"), 0L));
+        return Wait.result(groups.commitOffsets(commits.length == 1 ? slot : held, List.of(commits)))
+                .positions();
+    }
+
+    private List<Long> committed(String group) {
+        return Wait.result(groups.fetchOffsets(List.of(new CommittedOffsetQuery(group, Set.of(TOPIC))))).get(0).stream()
+                .map(CommittedOffset::offset)
+                .toList();
+    }
+
+    /** Makes node 2 the leader after it has left the ISR. */
+    private void electUncleanly() {
+        Wait.result(metadata.releaseLease(2, epochs[2]));
+        Wait.result(metadata.releaseLease(1, epochs[1]));
+        register(2);
+        PartitionId id = new PartitionId(TOPIC, 0);
+        assertThat(Wait.result(metadata.elect(ElectionType.UNCLEAN, Set.of(id))))
+                .containsEntry(id, ElectionOutcome.ELECTED);
+    }
+
+    private void reportEpochStart(long offset) {
+        int epoch = Integer.parseInt(query("SELECT leader_epoch FROM rowlock.v_partitions WHERE partition = 0"));
+        Wait.result(metadata.reportProgress(List.of(new PartitionProgress(TOPIC, 0, epoch, 0, 100, offset))));
+    }
+
+    @Test
+    void aPositionContinuesTheCommittedOffsetAndRejectsMembers() {
+        assertThat(commit(offset(KEY, 5, true))).isEmpty();
+        assertThat(consume("4")).isFalse();
+        assertThat(commit(offset(KEY, 6, true))).isEmpty();
+        assertThat(consume("6")).isTrue();
+
+        assertThat(commit(offset(KEY, 50, true))).containsExactly(KEY);
+        assertThat(commit(offset(KEY, 50, true), offset(new OffsetKey("g", TOPIC, 1), 50, true)))
+                .containsExactly(KEY);
+        assertThat(committed("g")).containsExactlyInAnyOrder(7L, 50L);
+        assertThat(query("SELECT committed_offset FROM rowlock.v_lag WHERE partition = 0"))
+                .isEqualTo("7");
+    }
+
+    @Test
+    void aNonMemberResetsAPosition() {
+        consume("9");
+        commit(offset(KEY, 3, false), offset(KEY, 50, true));
+        assertThat(committed("g")).containsExactly(3L);
+        assertThatThrownBy(() -> consume("10, 10")).hasMessageStartingWith("RL001");
+        assertThat(consume("3, 3")).isTrue();
+        assertThat(committed("g")).containsExactly(4L);
+        commit(offset(KEY, 1, false));
+        assertThat(committed("g")).containsExactly(1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aResetOutlastsTheOpenTransactionOfTheFirstRecord(boolean inBatch) throws SQLException {
+        commit(offset(KEY, 9, false));
+        try (Connection zombie = begin()) {
+            assertThat(consume(zombie, "9, 9")).isTrue();
+            if (inBatch) {
+                commit(offset(KEY, 3, false), offset(new OffsetKey("other", TOPIC, 0), 1, true));
+            } else {
+                commit(offset(KEY, 3, false));
+            }
+            zombie.commit();
+        }
+        assertThat(commit(offset(KEY, 50, true))).containsExactly(KEY);
+        Wait.result(groups.expireOffsets(held, Duration.ZERO));
+
+        assertThat(committed("g")).containsExactly(3L);
+        assertThatThrownBy(() -> consume("10, 10")).hasMessageStartingWith("RL001");
+        assertThat(consume("3, 3")).isTrue();
+        assertThat(committed("g")).containsExactly(4L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletedPositionIsAnOrdinaryOffsetAgain(boolean wholeGroup) {
+        consume("9");
+        Wait.result(
+                wholeGroup ? groups.deleteGroups(held, Set.of("g")) : groups.deleteOffsets(held, List.of(KEY, KEY)));
+        assertThat(committed("g")).isEmpty();
+        assertThat(commit(offset(KEY, 2, true))).isEmpty();
+        assertThat(committed("g")).containsExactly(2L);
+        Wait.result(groups.expireOffsets(held, Duration.ofDays(1)));
+        assertThat(query("SELECT count(*) FROM rowlock.consumer_position")).isEqualTo("0");
+    }
+
+    @Test
+    void aPositionAndItsGroupNeverExpire() {
+        consume("9");
+        assertThat(Wait.result(groups.loadGroups(held.keySet()))).containsExactly(GroupSnapshot.empty("g"));
+        commit(offset(KEY, 3, false));
+        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).isEmpty();
+        assertThat(committed("g")).containsExactly(3L);
+    }
+
+    @Test
+    void onlyAnUncleanElectionLowersAPosition() {
+        consume("9");
+        reportEpochStart(0);
+        assertThat(committed("g")).containsExactly(10L);
+        electUncleanly();
+        assertThatThrownBy(() -> consume("6")).hasMessageStartingWith("40001");
+        reportEpochStart(6);
+        assertThat(committed("g")).containsExactly(6L);
+        assertThat(consume("5")).isFalse();
+        assertThat(consume("6")).isTrue();
+        assertThat(consume("6")).isFalse();
+        assertThat(committed("g")).containsExactly(7L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOpenTransactionDelaysNothingElse(boolean isFirstRecord) throws Exception {
+        OffsetKey other = new OffsetKey("other", TOPIC, 0);
+        commit(offset(KEY, 1, true));
+        if (!isFirstRecord) {
+            consume("1");
+        }
+        try (Connection application = begin()) {
+            assertThat(consume(application, "2")).isTrue();
+
+            commit(offset(KEY, 0, false), offset(other, 8, true));
+            assertThat(committed("g")).containsExactly(0L);
+            assertThat(query("SELECT rowlock.consume('other', 't', 0, 8)")).isEqualTo("t");
+            Wait.result(groups.writeGroups(held, List.of(GroupSnapshot.empty("g"))));
+            Wait.result(groups.deleteOffsets(held, List.of(KEY)));
+            Wait.result(groups.deleteGroups(held, Set.of("g")));
+            electUncleanly();
+            reportEpochStart(4);
+            takeSlots(2);
+            assertThat(committed("other")).containsExactly(4L);
+            Wait.result(metadata.deleteTopics(List.of(TOPIC)));
+            assertThat(query("SELECT count(*) FROM rowlock.topic")).isEqualTo("0");
+            assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).containsExactly("other");
+            application.commit();
+        }
+        assertThat(committed("g")).isEmpty();
+        Wait.result(groups.expireOffsets(held, Duration.ZERO));
+        assertThat(query("SELECT count(*) FROM rowlock.consumer_position")).isEqualTo("0");
+    }
+
+    @Test
+    void anUnknownPartitionIsRejected() {
+        assertThatThrownBy(() -> query("SELECT rowlock.consume('g', 't', 2, 0)"))
+                .hasMessageStartingWith("42704");
+    }
+
+    @Test
+    void allNodesMustSupportPositions() {
+        query("DELETE FROM rowlock.entry WHERE kind = '" + FeatureLevels.FINALIZED.name() + "'");
+        assertThatThrownBy(() -> consume("0")).hasMessageContaining("rowlock.outbox.version=1");
+    }
+
+    @Test
+    void theAclsOfTheSessionUserApply() {
+        String user = "User:" + query("SELECT session_user");
+        enforce(false, Set.of());
+        assertDenied();
+        enforce(true, Set.of());
+        assertThat(consume("0")).isTrue();
+        acl(ResourceType.GROUP, LITERAL, "*", "User:other", "*", AclOperation.READ, ALLOW);
+        assertDenied();
+        acl(ResourceType.GROUP, LITERAL, "g", user, "10.0.0.1", AclOperation.READ, ALLOW);
+        acl(ResourceType.GROUP, LITERAL, "g", user, "*", AclOperation.DESCRIBE, ALLOW);
+        acl(ResourceType.GROUP, PREFIXED, "gg", user, "*", AclOperation.READ, ALLOW);
+        assertDenied();
+        acl(ResourceType.GROUP, PREFIXED, "g", user, "*", AclOperation.READ, ALLOW);
+        assertThat(consume("1")).isTrue();
+        enforce(false, Set.of());
+        assertDenied();
+        acl(ResourceType.TOPIC, LITERAL, "t", "User:*", "*", AclOperation.ALL, ALLOW);
+        assertThat(consume("2")).isTrue();
+        acl(ResourceType.TOPIC, LITERAL, "*", user, "10.0.0.1", AclOperation.READ, DENY);
+        assertDenied();
+        enforce(false, Set.of(user));
+        assertThat(consume("3")).isTrue();
+    }
+
+    private void assertDenied() {
+        assertThatThrownBy(() -> consume("0")).hasMessageStartingWith("42501");
+    }
+
+    private void enforce(boolean allowIfNoAcl, Set<String> superUsers) {
+        Wait.result(metadata.updateEntries(entries -> {
+            new NodeSecurity(true, null)
+                    .withAuthorization(allowIfNoAcl, superUsers)
+                    .store(entries, 1);
+            return true;
+        }));
+    }
+
+    private void acl(
+            ResourceType type,
+            PatternType pattern,
+            String name,
+            String principal,
+            String host,
+            AclOperation operation,
+            Permission permission) {
+        Acl acl = new Acl(type, pattern, name, principal, host, operation, permission);
+        Wait.result(metadata.updateEntries(entries -> AclRules.create(entries, List.of(acl))));
+    }
+}

@@ -1,0 +1,5 @@
+/** Helpers for asynchronous code: completion stages, timeouts and batching. */
+@NullMarked
+package io.rowlock.ports.async;
+
+import org.jspecify.annotations.NullMarked;

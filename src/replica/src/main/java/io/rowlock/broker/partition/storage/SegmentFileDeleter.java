@@ -1,0 +1,85 @@
+package io.rowlock.broker.partition.storage;
+
+import io.rowlock.log.segment.SegmentDeletion;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Batcher;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Deletes the files of removed segments after a delay. Handles one log at a time, so that it occupies at most one pool
+ * thread. The next start deletes any leftovers. Thread-safe.
+ */
+public final class SegmentFileDeleter {
+
+    /** The delay before the next attempt to delete files that are still being read. */
+    public static final Duration RETRY_DELAY = Duration.ofSeconds(10);
+
+    private static final System.Logger LOG = System.getLogger(SegmentFileDeleter.class.getName());
+
+    private final Scheduler scheduler;
+    private final Batcher<Work> batcher;
+    private volatile boolean stopped;
+
+    private record Work(
+            PartitionKey key,
+            SegmentDeletion segments,
+            @Nullable Duration deleteAfter) {}
+
+    public SegmentFileDeleter(Scheduler scheduler, Executor diskPool) {
+        this.scheduler = scheduler;
+        this.batcher = new Batcher<>(1, Work::segments, diskPool, batch -> run(batch.get(0)));
+    }
+
+    /** Renames the files as deleted soon, and deletes them {@code delay} later. */
+    public void schedule(PartitionKey key, SegmentDeletion segments, Duration delay) {
+        enqueue(new Work(key, segments, delay));
+    }
+
+    /** Starts no further work. */
+    public void stop() {
+        stopped = true;
+    }
+
+    private void enqueue(Work work) {
+        if (!stopped) {
+            batcher.add(work);
+        }
+    }
+
+    private void run(Work work) {
+        if (stopped) {
+            return;
+        }
+        try {
+            Duration again = attempt(work);
+            if (again != null) {
+                scheduler.schedule(again, () -> enqueue(new Work(work.key(), work.segments(), null)));
+            }
+        } finally {
+            batcher.next();
+        }
+    }
+
+    /** Returns the delay until the next step, or null if no step is left. */
+    private static @Nullable Duration attempt(Work work) {
+        try {
+            if (work.deleteAfter() != null) {
+                work.segments().rename();
+                return work.deleteAfter();
+            }
+            return work.segments().run() ? null : RETRY_DELAY;
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot delete the files of {0} removed segments of partition {1}: {2}. The next start "
+                            + "deletes them.",
+                    work.segments().count(),
+                    work.key(),
+                    e.getMessage());
+            return null;
+        }
+    }
+}

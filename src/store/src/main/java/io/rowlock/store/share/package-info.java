@@ -1,0 +1,5 @@
+/** The state of share-partitions in PostgreSQL. */
+@NullMarked
+package io.rowlock.store.share;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The rows of transactional ids and their pending offsets. */
+@NullMarked
+package io.rowlock.store.transaction;
+
+import org.jspecify.annotations.NullMarked;
