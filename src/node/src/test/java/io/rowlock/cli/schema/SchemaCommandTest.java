@@ -51,8 +51,10 @@ class SchemaCommandTest extends OnOneNode {
         return with(schema).run("schema register --json", subject, "-").json().getInt("id");
     }
 
-    private static String base64(ByteBuffer bytes) {
-        return Base64.getEncoder().encodeToString(bytes.array());
+    private static String base64(ByteBuffer written) {
+        byte[] bytes = new byte[written.position()];
+        written.get(0, bytes);
+        return Base64.getEncoder().encodeToString(bytes);
     }
 
     @ParameterizedTest
