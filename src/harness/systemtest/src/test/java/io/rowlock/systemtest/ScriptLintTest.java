@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Lints test scripts and browser code with Ruff, ESLint and TypeScript. List each new script here. */
 class ScriptLintTest {
     private static final Path SOURCES = ProjectLayout.root().resolve("src/harness/systemtest/src/test");
+    private static final String DEV_UI = "src/quarkus/deployment/src/main/resources/dev-ui";
+    private static final String CONSOLE = "src/http/src/main/resources/console";
 
     @ParameterizedTest
     @ValueSource(strings = {"python/member.py", "python/secured.py", "python/transactions.py", "python/registry.py"})
@@ -55,7 +58,7 @@ class ScriptLintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/quarkus/deployment/src/main/resources/dev-ui", "src/http/src/main/resources/console"})
+    @ValueSource(strings = {DEV_UI, CONSOLE})
     void eslintAcceptsBrowserCode(String directory) {
         Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
         List<String> command = List.of(
@@ -71,7 +74,7 @@ class ScriptLintTest {
 
     /** Checks the JSDoc types of the directories that {@code tsconfig.json} lists, and the console against the OpenAPI document. */
     @Test
-    void typeScriptAcceptsBrowserCode() {
+    void typeScriptAcceptsBrowserCode() throws IOException {
         Path installed = NpmClient.install("eslint", "typescript", "5.9.3").installed();
         List<String> generateTypes = List.of(
                 "node",
@@ -82,7 +85,25 @@ class ScriptLintTest {
                 "--output=" + installed.resolve("openapi.d.ts"));
         CommandResult.of(generateTypes, "").expectSuccess();
         String tsc = installed.resolve("node_modules/typescript/bin/tsc").toString();
-        CommandResult result = CommandResult.of(List.of("node", tsc, "--project", installed.toString()), "");
+
+        CommandResult result =
+                CommandResult.of(List.of("node", tsc, "--project", installed.toString(), "--listFiles"), "");
+
         assertThat(result.exitCode()).as(result::toString).isZero();
+        // TypeScript ignores an include pattern that matches no file.
+        assertThat(result.out().lines())
+                .as("the files that tsconfig.json includes")
+                .containsAll(scriptsIn(DEV_UI))
+                .containsAll(scriptsIn(CONSOLE));
+    }
+
+    private static List<String> scriptsIn(String directory) throws IOException {
+        try (Stream<Path> files = Files.walk(ProjectLayout.root().resolve(directory))) {
+            List<String> scripts = files.map(Path::toString)
+                    .filter(name -> name.endsWith(".js"))
+                    .toList();
+            assertThat(scripts).as("the scripts in %s", directory).isNotEmpty();
+            return scripts;
+        }
     }
 }
