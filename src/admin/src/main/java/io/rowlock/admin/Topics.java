@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Metadata requests. */
 public final class Topics {
 
-    static final Comparator<TopicPartition> ORDER =
+    public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
     private Topics() {}

@@ -11,11 +11,15 @@ import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.ListTransactionsRequest;
 import io.rowlock.protocol.message.ListTransactionsResponse;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Lists, describes and aborts transactions. */
 public final class Transactions {
@@ -24,10 +28,18 @@ public final class Transactions {
     private static final List<String> OPEN_STATES = List.of(ONGOING, "PrepareCommit", "PrepareAbort");
     private static final byte TRANSACTION_COORDINATOR = 1;
     private static final int IDS_PER_REQUEST = 1_000;
+    private static final long ANY_DURATION = -1;
+    private static final Comparator<Transaction> ORDER = Comparator.comparingLong(
+                    (Transaction each) -> each.isOpen() ? each.startTimeMs() : Long.MAX_VALUE)
+            .thenComparing(Transaction::id);
 
     private Transactions() {}
 
-    /** The state of a transactional id. */
+    /**
+     * The state of a transactional id.
+     *
+     * @param partitions in the order of the coordinator's response
+     */
     public record Transaction(
             String id,
             String state,
@@ -47,6 +59,11 @@ public final class Transactions {
             return state.equals(ONGOING);
         }
 
+        /** Returns the age of an open transaction. It is never negative, although the coordinator's clock may be ahead. */
+        public long ageMs() {
+            return Math.max(0, System.currentTimeMillis() - startTimeMs);
+        }
+
         private boolean continues(Transaction earlier) {
             return isOngoing()
                     && producerId == earlier.producerId
@@ -55,56 +72,86 @@ public final class Transactions {
         }
     }
 
-    /** Returns the open transactions, oldest first. With {@code all}, the ids without one follow. */
+    /**
+     * The transactions of the nodes that have responded.
+     *
+     * @param transactions the open ones first, oldest first
+     * @param failures of the other nodes, as {@link AdminSession#gather} returns them
+     */
+    public record Listing(List<Transaction> transactions, Map<Integer, CommandException> failures) {}
+
+    /** Returns the open transactions, oldest first. With {@code all}, the ids without one follow. Fails unless all nodes respond. */
     public static List<Transaction> list(AdminSession session, boolean all) {
         return session.retrying(() -> {
-            Map<Integer, List<String>> ids = new TreeMap<>();
-            AdminSession.requireAll(session.gather(
-                    session.cluster().live(),
-                    node -> new ListTransactionsRequest().setStateFilters(all ? List.of() : OPEN_STATES),
-                    ListTransactionsResponse.class,
-                    (node, response) -> {
-                        AdminErrors.check(response.errorCode(), null, "list the transactions on node " + node);
-                        ids.put(
-                                node,
-                                response.transactionStates().stream()
-                                        .map(each -> each.transactionalId())
-                                        .toList());
-                    }));
-            List<Transaction> found = new ArrayList<>();
-            ids.forEach((node, ofNode) -> {
-                for (int start = 0; start < ofNode.size(); start += IDS_PER_REQUEST) {
-                    found.addAll(describe(
-                            session, node, ofNode.subList(start, Math.min(ofNode.size(), start + IDS_PER_REQUEST))));
-                }
-            });
-            return found.stream()
-                    .filter(each -> all || each.isOpen())
-                    .sorted(Comparator.comparingLong(
-                                    (Transaction each) -> each.isOpen() ? each.startTimeMs() : Long.MAX_VALUE)
-                            .thenComparing(Transaction::id))
-                    .toList();
+            Listing listing = gather(session, all, id -> true);
+            AdminSession.requireAll(listing.failures());
+            return listing.transactions();
         });
+    }
+
+    /** Like {@link #list}, but only for the selected ids, and without retries. */
+    public static Listing gather(AdminSession session, boolean all, Predicate<String> selected) {
+        Map<Integer, Queue<String>> ids = new TreeMap<>();
+        Map<Integer, CommandException> failures = new TreeMap<>(session.gather(
+                session.cluster().live(),
+                node -> new ListTransactionsRequest()
+                        .setStateFilters(all ? List.of() : OPEN_STATES)
+                        .setDurationFilter(ANY_DURATION),
+                ListTransactionsResponse.class,
+                (node, response) -> {
+                    AdminErrors.check(response.errorCode(), null, "list the transactions on node " + node);
+                    response.transactionStates().stream()
+                            .map(each -> each.transactionalId())
+                            .filter(selected)
+                            .forEach(id -> ids.computeIfAbsent(node, any -> new ArrayDeque<>())
+                                    .add(id));
+                }));
+        List<Transaction> found = new ArrayList<>();
+        while (!ids.isEmpty()) {
+            failures.putAll(session.gather(
+                    ids.keySet(),
+                    node -> describeNext(Objects.requireNonNull(ids.get(node))),
+                    DescribeTransactionsResponse.class,
+                    (node, response) -> found.addAll(read(session, response, node))));
+            ids.keySet().removeAll(failures.keySet());
+            ids.values().removeIf(Queue::isEmpty);
+        }
+        // A transaction may have ended since it was listed.
+        return new Listing(
+                found.stream()
+                        .filter(each -> all || each.isOpen())
+                        .sorted(ORDER)
+                        .toList(),
+                failures);
+    }
+
+    /** Moves as many ids from the queue into a request as one may have. */
+    private static DescribeTransactionsRequest describeNext(Queue<String> ids) {
+        List<String> next = new ArrayList<>();
+        while (next.size() < IDS_PER_REQUEST && !ids.isEmpty()) {
+            next.add(ids.remove());
+        }
+        return new DescribeTransactionsRequest().setTransactionalIds(next);
     }
 
     /** Fails if the id does not exist. */
     public static Transaction describe(AdminSession session, String id) {
-        return session.retrying(() -> describe(session, coordinator(session, id), List.of(id))).stream()
-                .findFirst()
-                .orElseThrow(() -> AdminErrors.failure(
-                        ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, "The transactional id " + id + " does not exist."));
+        return session.retrying(() -> {
+            int node = coordinator(session, id);
+            DescribeTransactionsRequest request = new DescribeTransactionsRequest().setTransactionalIds(List.of(id));
+            return read(session, session.send(node, request, DescribeTransactionsResponse.class), node).stream()
+                    .findFirst()
+                    .orElseThrow(() -> AdminErrors.failure(
+                            ErrorCode.TRANSACTIONAL_ID_NOT_FOUND, "The transactional id " + id + " does not exist."));
+        });
     }
 
-    /** Omits the ids that do not exist. */
-    private static List<Transaction> describe(AdminSession session, int node, List<String> ids) {
-        return session
-                .send(
-                        node,
-                        new DescribeTransactionsRequest().setTransactionalIds(ids),
-                        DescribeTransactionsResponse.class)
-                .transactionStates()
-                .stream()
-                .filter(state -> state.errorCode() != ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code())
+    /** Omits the ids that do not exist. Partial results also omit those with another error, such as a new coordinator. */
+    private static List<Transaction> read(AdminSession session, DescribeTransactionsResponse response, int node) {
+        return response.transactionStates().stream()
+                .filter(state -> session.allowsPartialResults()
+                        ? state.errorCode() == ErrorCode.NONE.code()
+                        : state.errorCode() != ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code())
                 .map(state -> read(state, node))
                 .toList();
     }
@@ -121,7 +168,6 @@ public final class Transactions {
                 state.topics().stream()
                         .flatMap(topic ->
                                 topic.partitions().stream().map(index -> new TopicPartition(topic.topic(), index)))
-                        .sorted(Topics.ORDER)
                         .toList(),
                 coordinator);
     }

@@ -2,6 +2,7 @@ package io.rowlock.cli.transaction;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Topics;
 import io.rowlock.admin.Transactions;
 import io.rowlock.admin.Transactions.Transaction;
 import io.rowlock.cli.session.ClientCommand;
@@ -48,6 +49,7 @@ public final class TransactionCommand extends ClientCommand {
         return transaction.partitions().stream()
                 .map(TopicPartition::topic)
                 .distinct()
+                .sorted()
                 .toList();
     }
 
@@ -59,11 +61,7 @@ public final class TransactionCommand extends ClientCommand {
         return new Row()
                 .with("transactionalId", transaction.id())
                 .with("state", transaction.state())
-                .with(
-                        "ageMs",
-                        transaction.isOpen()
-                                ? Math.max(0, System.currentTimeMillis() - transaction.startTimeMs())
-                                : null)
+                .with("ageMs", transaction.isOpen() ? transaction.ageMs() : null)
                 .with("timeoutMs", transaction.timeoutMs())
                 .with("coordinator", transaction.coordinator());
     }
@@ -79,6 +77,7 @@ public final class TransactionCommand extends ClientCommand {
                     .with(
                             "partitions",
                             transaction.partitions().stream()
+                                    .sorted(Topics.ORDER)
                                     .map(each -> new Row()
                                             .with("topic", each.topic())
                                             .with("partition", each.partition()))
