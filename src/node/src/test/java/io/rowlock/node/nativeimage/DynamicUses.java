@@ -89,10 +89,10 @@ final class DynamicUses {
         return uses.findings;
     }
 
-    /** Picocli reads its commands by reflection, and Hibernate creates arrays of entity ids. */
+    /** Picocli reads its commands and their mixins by reflection, and Hibernate creates arrays of entity ids. */
     private void checkAnnotations(ClassNode type) {
         String name = Code.dotted(type.name);
-        if (has(type.visibleAnnotations, "picocli.CommandLine$Command")) {
+        if (isReadByPicocli(type)) {
             requireReflection(name, name);
         }
         for (FieldNode field : type.fields) {
@@ -108,6 +108,16 @@ final class DynamicUses {
                 requireReflection(name + "." + field.name, boxed + "[]");
             }
         }
+    }
+
+    private static boolean isReadByPicocli(ClassNode type) {
+        return hasPicocli(type.visibleAnnotations)
+                || type.fields.stream().anyMatch(field -> hasPicocli(field.visibleAnnotations))
+                || type.methods.stream().anyMatch(method -> hasPicocli(method.visibleAnnotations));
+    }
+
+    private static boolean hasPicocli(@Nullable List<AnnotationNode> annotations) {
+        return annotations != null && annotations.stream().anyMatch(each -> each.desc.startsWith("Lpicocli/"));
     }
 
     private static boolean has(@Nullable List<AnnotationNode> annotations, String name) {

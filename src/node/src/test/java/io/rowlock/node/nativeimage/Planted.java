@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** Violations for {@link PlantedViolationsTest}. The first word of a class's name selects the check that reads it. */
 final class Planted {
@@ -204,6 +205,11 @@ final class Planted {
 
     @Command
     static final class UsesCommand {}
+
+    static final class UsesOption {
+        @Option(names = "--planted")
+        boolean planted;
+    }
 
     @Command
     @RegisterForReflection

@@ -97,7 +97,8 @@ class PlantedViolationsTest {
         "UsesSqlArray, needs java.lang.Double[] registered",
         "UsesUntypedSqlArray, reads an SQL array",
         "UsesEntityId, needs java.lang.Long[] registered",
-        "UsesCommand, UsesCommand registered for reflection"
+        "UsesCommand, UsesCommand registered for reflection",
+        "UsesOption, UsesOption registered for reflection"
     })
     void findsAnUnregisteredUse(String name, String finding) throws Exception {
         assertThat(DynamicUses.check(planted(name), registrations))
