@@ -11,6 +11,7 @@ import io.rowlock.admin.Topics;
 import io.rowlock.cli.registry.Registry;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.session.ClientSession;
+import io.rowlock.cli.session.Connection;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.Consumer;
 import io.rowlock.client.ConsumerConfig;
@@ -93,10 +94,11 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
 
     @Option(
             names = {"-d", "--decode", "--use-schema-registry"},
-            description = "Print the keys and values that have a schema as JSON.")
+            description = "Print the keys and values that have a schema as JSON, also to a pipe or file.")
     boolean decode;
 
-    private boolean hasSuggestedDecoding;
+    @Option(names = "--raw", description = "Do not decode, even at a terminal.")
+    boolean raw;
 
     public ConsumeCommand(Terminal terminal) {
         super(terminal);
@@ -111,8 +113,7 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         Position start = Position.parseLocal("--from", from, ZoneId.systemDefault());
         checkOptions(start);
         RecordFormat pattern = new RecordFormat(Objects.requireNonNullElse(format, "%s\\n"), terminal.isInteractive());
-        Function<IncomingRecord, PrintedRecord> decoder =
-                decode ? new RecordDecoder(new Registry(session.connection()), terminal)::decode : this::undecoded;
+        Function<IncomingRecord, PrintedRecord> decoder = decoder(session.connection());
         List<Topics.Partition> partitions = Topics.select(topic, Topics.of(session, topic), indexes);
         Map<TopicPartition, Long> ends = exitAtEnd ? Position.LATEST.resolve(session, partitions) : Map.of();
         Consumer consumer = open(session, start, partitions);
@@ -146,6 +147,9 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         if (format != null && output().isJson()) {
             throw CommandException.usage("Pass only one of --format and --json.");
         }
+        if (decode && raw) {
+            throw CommandException.usage("Pass only one of --decode and --raw.");
+        }
         if (group != null && (group.isEmpty() || indexes != null)) {
             throw CommandException.usage("--group needs a name, and cannot be combined with --partition.");
         }
@@ -176,16 +180,11 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
                         Subscription.topics(List.of(topic)));
     }
 
-    private PrintedRecord undecoded(IncomingRecord record) {
-        byte[] value = record.value();
-        if (!hasSuggestedDecoding
-                && value != null
-                && WireFormat.schemaId(value) > 0
-                && !WireFormat.mayBeNumbers(value)) {
-            hasSuggestedDecoding = true;
-            terminal.note("The values seem to have a schema: pass --decode to print them as JSON.");
+    private Function<IncomingRecord, PrintedRecord> decoder(Connection connection) {
+        if (decode) {
+            return new RecordDecoder(new Registry(connection), terminal)::decode;
         }
-        return new PrintedRecord(record, null, null);
+        return raw ? PrintedRecord::raw : new DefaultDecoder(connection, terminal)::decode;
     }
 
     private void print(

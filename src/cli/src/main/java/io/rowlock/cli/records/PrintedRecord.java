@@ -14,6 +14,10 @@ record PrintedRecord(
     /** A key or value as one line of JSON. */
     record Decoded(int schemaId, String json) {}
 
+    static PrintedRecord raw(IncomingRecord source) {
+        return new PrintedRecord(source, null, null);
+    }
+
     byte @Nullable [] key() {
         return decodedKey == null ? source.key() : decodedKey.json().getBytes(UTF_8);
     }

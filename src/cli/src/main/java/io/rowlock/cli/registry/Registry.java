@@ -45,6 +45,11 @@ public final class Registry {
         http = Connection.checked(() -> new RegistryHttp(connection));
     }
 
+    /** Whether a command may use the registry although no option requests that. */
+    public static boolean isUsableByDefault(Connection connection) {
+        return Connection.checked(() -> RegistryEndpoint.isUsableByDefault(connection));
+    }
+
     /** Returns the latest version of each subject that has the prefix, and that the user may read. */
     public List<Version> latestVersions(String prefix) {
         List<Version> all = new ArrayList<>();

@@ -39,23 +39,36 @@ final class RegistryEndpoint {
      * to another cluster, whose schema ids differ. With security, plain HTTP would expose the password to the network.
      */
     static String url(Connection connection) {
-        String url = connection
-                .properties()
-                .getOrDefault(Connection.REGISTRY_URL, "")
-                .strip();
+        String url = configuredUrl(connection);
         if (!url.isEmpty()) {
             return Connection.registryUrl(url);
         }
-        BrokerAddress node = BrokerAddress.bootstrap(connection.clientConfig()).get(0);
+        BrokerAddress node = firstNode(connection);
         boolean isLocal = node.host().matches("localhost|127\\.0\\.0\\.1|::1");
-        boolean isSecured = !protocol(connection.properties()).equals("PLAINTEXT")
-                || authorization(connection.properties()) != null;
-        if (node.port() != DEFAULT_KAFKA_PORT || (isSecured && !isLocal)) {
+        if (node.port() != DEFAULT_KAFKA_PORT || (isSecured(connection) && !isLocal)) {
             throw CommandException.usage(
                     "The schema registry of " + node + " has no default address: pass"
                             + " --registry-url with the node's HTTP port, as in https://HOST:8443/registry or http://HOST:8080/registry.");
         }
         return "http://" + new BrokerAddress(node.host(), DEFAULT_HTTP_PORT) + "/registry";
+    }
+
+    /** Whether the user has named the registry, or its default address would receive no login. */
+    static boolean isUsableByDefault(Connection connection) {
+        return !configuredUrl(connection).isEmpty()
+                || (firstNode(connection).port() == DEFAULT_KAFKA_PORT && !isSecured(connection));
+    }
+
+    private static String configuredUrl(Connection connection) {
+        return connection.properties().getOrDefault(Connection.REGISTRY_URL, "").strip();
+    }
+
+    private static BrokerAddress firstNode(Connection connection) {
+        return BrokerAddress.bootstrap(connection.clientConfig()).get(0);
+    }
+
+    private static boolean isSecured(Connection connection) {
+        return !protocol(connection.properties()).equals("PLAINTEXT") || authorization(connection.properties()) != null;
     }
 
     private static String protocol(Map<String, String> properties) {

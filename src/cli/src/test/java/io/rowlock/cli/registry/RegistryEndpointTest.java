@@ -35,6 +35,21 @@ class RegistryEndpointTest {
         assertThatThrownBy(() -> url(servers, protocol)).hasMessageContaining("pass --registry-url");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "localhost:9092, PLAINTEXT, '', true",
+        "localhost:9093, PLAINTEXT, '', false",
+        "localhost:9092, SASL_SSL, '', false",
+        "a.example:9093, SASL_SSL, https://a.example:8443/registry, true"
+    })
+    void aDefaultAddressReceivesALoginOnlyOnRequest(String servers, String protocol, String url, boolean isUsable) {
+        Map<String, String> properties = Map.of(
+                Connection.BOOTSTRAP_SERVERS, servers, Connection.PROTOCOL, protocol, Connection.REGISTRY_URL, url);
+
+        assertThat(RegistryEndpoint.isUsableByDefault(new Connection(properties, Duration.ofSeconds(1))))
+                .isEqualTo(isUsable);
+    }
+
     @Test
     void logsInAsTheKafkaUserUnlessTheRegistryHasItsOwnLogin() {
         Map<String, String> properties = new HashMap<>(Map.of(

@@ -83,9 +83,32 @@ class SchemaCommandTest extends OnOneNode {
         int id = register("exact-value", ORDER);
         with("{\"id\":\"a\"}").run("produce exact --schema-id " + id);
 
-        CommandRun raw = command().run("consume exact -e");
+        CommandRun raw = with("").run("consume exact -e");
         assertThat(raw.bytes()).containsExactly(0, 0, 0, 0, id, 2, 'a', '\n');
         assertThat(raw.err()).contains("pass --decode");
+    }
+
+    @Test
+    void decodesAtATerminalUnlessTheRegistryIsUnusable() {
+        register("shown-value", ORDER);
+        String orders = "{\"id\":\"a\"}\n{\"id\":\"b\"}\n";
+        with(orders).run("produce shown --encode");
+
+        assertThat(with("").typing().run("consume shown -e").out()).isEqualTo(orders);
+        assertThat(with("").typing().run("consume shown -n 1 --json").out()).contains("\"value\":{\"id\":\"a\"}");
+
+        CommandRun raw = with("").typing().run("consume shown -e --raw");
+        assertThat(raw.out()).startsWith("\\u0000").hasLineCount(2);
+        assertThat(raw.err()).isEmpty();
+
+        CommandRun withoutAddress = command().typing().run("consume shown -e");
+        assertThat(withoutAddress.out()).isEqualTo(raw.out());
+        assertThat(withoutAddress.err()).hasLineCount(1).contains("pass --decode");
+
+        CommandRun unreachable =
+                command().typing().run("consume shown -e --registry-url http://127.0.0.1:" + FreePorts.take());
+        assertThat(unreachable.out()).isEqualTo(raw.out());
+        assertThat(unreachable.err()).hasLineCount(1).contains("printed unchanged", "Check --registry-url");
     }
 
     @Test
@@ -179,6 +202,7 @@ class SchemaCommandTest extends OnOneNode {
             2 | schema register s missing.avsc                          | does not exist
             2 | schema register s - -r money                            | NAME=SUBJECT:VERSION
             2 | produce t --subject s --schema-id 1                     | only one of
+            2 | consume t --decode --raw                                | only one of
             2 | schema list --registry-url 127.0.0.1                    | as in http://
             """)
     void explainsAFailure(int exitCode, String line, String message) {
