@@ -22,13 +22,13 @@ final class FieldFilter {
     private static final Pattern CONDITION =
             Pattern.compile("\\s*+(\"[^\"]++\"|[^\"=!<>~:]++)\\s*+(==|!=|<=|>=|[=<>~:])(.+)", Pattern.DOTALL);
 
-    /** A factory that canonicalizes names would keep those of all documents. */
-    private static final JsonFactory JSON = JsonFactory.builder()
-            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
-            .build();
-
     /** Parsing a number takes quadratic time. */
     private static final int NUMBER_LENGTH_MAX = 1000;
+
+    /** A factory that canonicalizes names would keep those of all documents. */
+    private final JsonFactory json = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build();
 
     private final String path;
     private final String operator;
@@ -68,7 +68,7 @@ final class FieldFilter {
 
     /** Bytes that are not JSON do not match, and neither does a document without the field. */
     boolean matches(byte[] document) {
-        try (JsonParser parser = JSON.createParser(document)) {
+        try (JsonParser parser = json.createParser(document)) {
             return parser.nextToken() != null && matches(parser, path);
         } catch (IOException notJson) {
             return false;
