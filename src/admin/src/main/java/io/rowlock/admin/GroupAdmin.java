@@ -58,7 +58,26 @@ public final class GroupAdmin {
                 .map(group -> new Listed(group.id(), group.type(), group.state(), node));
     }
 
+    /**
+     * {@code rowlock.consume} stores offsets without the coordinator. The coordinator lists such a group only after its offsets were
+     * fetched, so this fetches those of an unlisted group.
+     */
     Optional<Listed> find() {
+        return findListed().or(() -> hasCommittedOffsets() ? findListed() : Optional.empty());
+    }
+
+    private boolean hasCommittedOffsets() {
+        try {
+            return !offsets(CLASSIC).isEmpty();
+        } catch (CommandException e) {
+            if (e.error() == ErrorCode.INVALID_GROUP_ID) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    private Optional<Listed> findListed() {
         return session.retrying(() -> {
             int node = coordinator();
             return listed(node, session.send(node, AdminRequest.listGroups().message(), ApiMessage.class))
@@ -122,7 +141,16 @@ public final class GroupAdmin {
     }
 
     public void delete() {
-        call(AdminRequest.deleteGroup(id), "delete the group " + id);
+        Runnable delete = () -> call(AdminRequest.deleteGroup(id), "delete the group " + id);
+        try {
+            delete.run();
+        } catch (CommandException e) {
+            // The coordinator may not know the group yet: see find.
+            if (e.error() != ErrorCode.GROUP_ID_NOT_FOUND || !hasCommittedOffsets()) {
+                throw e;
+            }
+            delete.run();
+        }
     }
 
     <R extends ApiMessage, T> T call(ApiMessage request, Class<R> type, Function<R, T> reader) {
