@@ -5,4 +5,5 @@ const js = require('@eslint/js')
 module.exports = [
   js.configs.recommended,
   { languageOptions: { sourceType: 'commonjs', globals: { console: 'readonly', process: 'readonly' } } },
+  { files: ['**/*.mjs'], languageOptions: { sourceType: 'module' } },
 ]

@@ -1,7 +1,10 @@
 package io.rowlock.systemtest;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -70,6 +73,25 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
                 values.add(rows.getString(1));
             }
             return values;
+        }
+    }
+
+    /** Runs {@code send}, and kills the application's program while its transaction waits inside {@code rowlock.produce}. */
+    void killInsideProduce(RunningCommand program, Runnable send) throws SQLException {
+        try (Connection blocker = owner.connect();
+                Statement statement = blocker.createStatement()) {
+            blocker.setAutoCommit(false);
+            statement.execute("LOCK rowlock.outbox IN SHARE MODE");
+            send.run();
+            String waiting =
+                    "SELECT pid FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE NOT granted AND usename = '"
+                            + application.user() + "'";
+            Wait.until("the program waits for the outbox", () -> {
+                assertThat(program.isAlive()).as(program::toString).isTrue();
+                return !query(waiting).isEmpty();
+            });
+            program.kill();
+            blocker.rollback();
         }
     }
 

@@ -8,6 +8,7 @@ import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.URI;
@@ -38,7 +39,8 @@ final class PageRun implements AutoCloseable {
         functions = QuickstartTest.definitions(broker) + KCAT;
         URI url = URI.create(database.url().substring("jdbc:".length()));
         environment = List.of(
-                "PATH=" + Path.of(ServerProcess.java()).getParent() + ":/usr/bin:/bin",
+                "PATH=" + Path.of(ServerProcess.java()).getParent() + ":/usr/bin:/bin:" + System.getenv("PATH"),
+                "GOCACHE=" + DebianGo.GOCACHE,
                 "KAFKA_HOME=" + ProjectLayout.kafkaHome(),
                 "BROKERS=" + broker.bootstrap(),
                 "PGHOST=" + url.getHost(),
@@ -46,6 +48,21 @@ final class PageRun implements AutoCloseable {
                 "PGDATABASE=" + url.getPath().substring(1),
                 "PGUSER=" + database.user(),
                 "PGPASSWORD=" + database.password());
+    }
+
+    /** Blocks of SQL need it. */
+    static void requirePsql() {
+        RequiredTool.isThere(RequiredTool.isOnPath("psql"), "psql", "Debian: apt-get install postgresql-client");
+    }
+
+    /** Returns the code of the first block in that language. */
+    static String code(String markdown, String language) {
+        return BLOCK.matcher(markdown)
+                .results()
+                .filter(block -> block.group(1).equals(language))
+                .findFirst()
+                .orElseThrow()
+                .group(2);
     }
 
     /** Runs the blocks in order. A {@code console} block holds queries, which are repeated until they print the page's output. */
@@ -57,7 +74,7 @@ final class PageRun implements AutoCloseable {
                 case "sql" ->
                     CommandResult.of(command("psql -X -v ON_ERROR_STOP=1"), code)
                             .expectSuccess();
-                case "python", "java" -> save(code);
+                case "python", "java", "js", "go" -> save(code);
                 case "sh" -> shell(code.strip());
                 case "console" -> queries(code).forEach(this::awaitOutput);
                 default -> throw new AssertionError("Cannot run the block " + block.group());

@@ -15,9 +15,6 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -142,7 +139,7 @@ class RecipesTest {
                 RunningCommand script = run.start(program);
                 run.run(sections[2]);
 
-                killInsideATransaction(database, run, script);
+                database.killInsideProduce(script, () -> run.shell("yes ada:1 | head -100 | kcat -b \"$BROKERS\" -P -t payments -K :"));
                 run.start(program);
 
                 Wait.until(
@@ -160,26 +157,6 @@ class RecipesTest {
             } finally {
                 Clients.done(admin.deleteTopics(List.of("payments", "receipts")).all());
             }
-        }
-    }
-
-    /** Sends 100 payments of 1, and kills the script after its first {@code consume} and {@code INSERT}, inside {@code produce}. */
-    private static void killInsideATransaction(OutboxDatabase database, PageRun run, RunningCommand script)
-            throws SQLException {
-        try (Connection blocker = database.owner().connect();
-                Statement statement = blocker.createStatement()) {
-            blocker.setAutoCommit(false);
-            statement.execute("LOCK rowlock.outbox IN SHARE MODE");
-            run.shell("yes ada:1 | head -100 | kcat -b \"$BROKERS\" -P -t payments -K :");
-            String waiting =
-                    "SELECT pid FROM pg_locks JOIN pg_stat_activity USING (pid) WHERE NOT granted AND usename = '"
-                            + database.application().user() + "'";
-            Wait.until("the script waits for the outbox", () -> {
-                assertThat(script.isAlive()).as(script::toString).isTrue();
-                return !database.query(waiting).isEmpty();
-            });
-            script.kill();
-            blocker.rollback();
         }
     }
 

@@ -11,10 +11,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lints test scripts and browser code with Ruff, ESLint and TypeScript. List each new script here. */
+/** Lints test scripts, samples and browser code with Ruff, ESLint, TypeScript and Go's tools. List each new script here. */
 class ScriptLintTest {
     private static final Path SOURCES = ProjectLayout.root().resolve("src/harness/systemtest/src/test");
     private static final String DEV_UI = "src/quarkus/deployment/src/main/resources/dev-ui";
@@ -33,7 +34,6 @@ class ScriptLintTest {
         assertThat(result.exitCode()).as(result::toString).isZero();
     }
 
-    /** ESLint skips files outside its working directory, so the script is its standard input. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -44,15 +44,44 @@ class ScriptLintTest {
                 "javascript/eslint/browser.config.js"
             })
     void eslintAccepts(String script) throws IOException {
+        checkWithEslint(Files.readString(SOURCES.resolve(script)), "script.js");
+    }
+
+    @Test
+    void eslintAcceptsTheExactlyOnceConsumer() throws IOException {
+        checkWithEslint(PageRun.code(ExactlyOnceConsumerTest.section("In Node.js"), "js"), "billing.mjs");
+    }
+
+    @Test
+    void gofmtAndVetAcceptTheExactlyOnceConsumer(@TempDir Path directory) throws IOException {
+        DebianGo.require();
+        String code = PageRun.code(ExactlyOnceConsumerTest.section("In Go"), "go");
+        Path file = Files.writeString(directory.resolve("billing.go"), code);
+        List<String> vet = List.of(
+                "env",
+                "GO111MODULE=off",
+                "GOPATH=" + DebianGo.GOPATH,
+                "GOCACHE=" + DebianGo.GOCACHE,
+                "go",
+                "vet",
+                file.toString());
+
+        assertThat(CommandResult.of(List.of("gofmt"), code).expectSuccess().out()).isEqualTo(code);
+        CommandResult.of(vet, "").expectSuccess();
+    }
+
+    /** ESLint skips files outside its working directory, so the code is its standard input. */
+    private static void checkWithEslint(String code, String fileName) {
         Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
         List<String> command = List.of(
                 "node",
                 installed.resolve("node_modules/eslint/bin/eslint.js").toString(),
                 "--config=" + installed.resolve("eslint.config.js"),
                 "--max-warnings=0",
-                "--stdin");
+                "--stdin",
+"--stdin-filename=" + fileName);
 
-        CommandResult result = CommandResult.of(command, Files.readString(SOURCES.resolve(script)));
+        CommandResult result = CommandResult.of(command, code);
 
         assertThat(result.exitCode()).as(result::toString).isZero();
     }
