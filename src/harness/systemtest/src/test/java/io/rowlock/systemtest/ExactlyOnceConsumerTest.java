@@ -180,7 +180,8 @@ class ExactlyOnceConsumerTest {
 
     private List<String> expectedBalances() {
         return receipts.entrySet().stream()
-                .map(each -> each.getKey() + " " + each.getValue().get(each.getValue().size() - 1))
+                .map(each -> each.getKey() + " "
+                        + each.getValue().get(each.getValue().size() - 1))
                 .sorted()
                 .toList();
     }
@@ -188,14 +189,16 @@ class ExactlyOnceConsumerTest {
     /** Saves the wait for the session timeout of a killed service. */
     private static void removeMembers(Admin admin) {
         // The request fails if the session has expired in the meantime, so it is repeated until the group is empty.
-        Wait.await("the group is empty").ignoreException(ExecutionException.class).until(() -> {
-            if (!isEmpty(admin)) {
-                admin.removeMembersFromConsumerGroup("billing", new RemoveMembersFromConsumerGroupOptions())
-                        .all()
-                        .get();
-            }
-            return isEmpty(admin);
-        });
+        Wait.await("the group is empty")
+                .ignoreException(ExecutionException.class)
+                .until(() -> {
+                    if (!isEmpty(admin)) {
+                        admin.removeMembersFromConsumerGroup("billing", new RemoveMembersFromConsumerGroupOptions())
+                                .all()
+                                .get();
+                    }
+                    return isEmpty(admin);
+                });
     }
 
     private static boolean isEmpty(Admin admin) {

@@ -139,7 +139,8 @@ class RecipesTest {
                 RunningCommand script = run.start(program);
                 run.run(sections[2]);
 
-                database.killInsideProduce(script, () -> run.shell("yes ada:1 | head -100 | kcat -b \"$BROKERS\" -P -t payments -K :"));
+                database.killInsideProduce(
+                        script, () -> run.shell("yes ada:1 | head -100 | kcat -b \"$BROKERS\" -P -t payments -K :"));
                 run.start(program);
 
                 Wait.until(

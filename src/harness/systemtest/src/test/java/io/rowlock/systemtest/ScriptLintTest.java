@@ -66,7 +66,8 @@ class ScriptLintTest {
                 "vet",
                 file.toString());
 
-        assertThat(CommandResult.of(List.of("gofmt"), code).expectSuccess().out()).isEqualTo(code);
+        assertThat(CommandResult.of(List.of("gofmt"), code).expectSuccess().out())
+                .isEqualTo(code);
         CommandResult.of(vet, "").expectSuccess();
     }
 
@@ -79,7 +80,7 @@ class ScriptLintTest {
                 "--config=" + installed.resolve("eslint.config.js"),
                 "--max-warnings=0",
                 "--stdin",
-"--stdin-filename=" + fileName);
+                "--stdin-filename=" + fileName);
 
         CommandResult result = CommandResult.of(command, code);
 

@@ -54,14 +54,17 @@ class SqlOnlyGroupTest {
 
     @Test
     void anIdThatIsTooLongToStoreIsNotFound() {
-        assertThat(node.run("group", "describe", "g".repeat(3000), "-b", node.bootstrap()).err()).contains("does not exist");
+        assertThat(node.run("group", "describe", "g".repeat(3000), "-b", node.bootstrap())
+                        .err())
+                .contains("does not exist");
     }
 
     /** Consumes an offset of a new topic that has one record. */
     private void consume(long offset) {
         String topic = Clients.topic(node, "returns", 1, Map.of());
         Clients.fill(node, Clients.partitions(topic, 1), 1);
-        OutboxDatabase.run(node.postgres(), "SELECT rowlock.consume('%s', '%s', 0, %d)".formatted(group, topic, offset));
+        OutboxDatabase.run(
+                node.postgres(), "SELECT rowlock.consume('%s', '%s', 0, %d)".formatted(group, topic, offset));
     }
 
     private HttpResponse<String> send(String method, String path) {
