@@ -45,6 +45,16 @@
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-spring-boot-starter-test</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
         <artifactId>rowlock-testcontainers</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -85,6 +85,20 @@ class TutorialTest {
         }
     }
 
+    @Test
+    void springServicePassesItsTest(PublishedRepository repository) throws Exception {
+        String page = page("../develop/spring-boot.md", repository);
+        assertThat(page)
+                .contains("<version>"
+                        + Pom.ofModule(".")
+                                .values("properties/spring-boot.version")
+                                .get(0) + "<");
+
+        follow(page);
+
+        assertThat(latest().output()).contains("Tests run: 1, Failures: 0, Errors: 0, Skipped: 0");
+    }
+
     private String page(String name, PublishedRepository repository) throws IOException {
         Pom root = Pom.ofModule(".");
         String page = Files.readString(
@@ -92,7 +106,7 @@ class TutorialTest {
                 .replace("file://${user.home}/rowlock-repository", repository.url())
                 .replace(root.values("version").get(0), repository.version())
                 .replace("localhost:8080", "localhost:" + port);
-        if (page.contains("<project")) {
+        if (page.contains("<quarkus.version>")) {
             assertThat(page)
                     .contains("<quarkus.version>"
                             + root.values("properties/quarkus.version").get(0) + "<");

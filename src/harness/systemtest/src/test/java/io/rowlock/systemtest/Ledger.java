@@ -27,12 +27,17 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
 
     private static final String CREDIT = "credit";
 
+    private final LedgerApplication application;
     private final List<LedgerService> services = new CopyOnWriteArrayList<>();
     private final List<TcpProxy> proxies = new ArrayList<>();
     private final Map<Integer, Link> sourceLinks = new ConcurrentHashMap<>();
     private final Map<Integer, Integer> advertisedPorts = new ConcurrentHashMap<>();
     private PostgresServer creditServer;
     private PostgresAccess creditOwner;
+
+    Ledger(LedgerApplication application) {
+        this.application = application;
+    }
 
     @Override
     public void beforeAll(ExtensionContext context) {
@@ -77,9 +82,9 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
         String transfers = topic(cluster, "transfers");
         String debited = topic(cluster, "debited");
         String credited = topic(cluster, "credited");
-        services.add(
-                new LedgerService("debit", cluster.processes().postgres(), "postgres", cluster, transfers, debited));
-        services.add(new LedgerService(CREDIT, creditServer, CREDIT, cluster, debited, credited));
+        services.add(new LedgerService(
+                application, "debit", cluster.processes().postgres(), "postgres", cluster, transfers, debited));
+        services.add(new LedgerService(application, CREDIT, creditServer, CREDIT, cluster, debited, credited));
         return transfers;
     }
 

@@ -1,17 +1,16 @@
 package io.rowlock.systemtest;
 
 import io.rowlock.systemtest.process.Link;
+import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TcpProxy;
-import io.rowlock.testkit.project.ProjectLayout;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
-/** A process of {@code src/harness/ledger-app}, with links to its database and to the nodes that can be cut. */
+/** A process of a {@link LedgerApplication}, with links to its database and to the nodes that can be cut. */
 final class LedgerInstance implements AutoCloseable {
     final String name;
     final Link databaseLink = new Link();
@@ -23,18 +22,21 @@ final class LedgerInstance implements AutoCloseable {
     private volatile RunningCommand process;
 
     /** Starts the process, which appends its log to a file in {@code home}. Its {@code name} is its PostgreSQL application name. */
-    LedgerInstance(String name, Path home, PostgresServer server, String database, Map<String, String> settings) {
+    LedgerInstance(
+            String name,
+            Path home,
+            PostgresServer server,
+            String database,
+            LedgerApplication application,
+            LedgerApplication.Settings settings) {
         this.name = name;
         toDatabase = new TcpProxy(server::port, port -> databaseLink);
-        settings.forEach((key, value) -> command.add("-D" + key + "=" + value));
-        command.addAll(List.of(
-                "-Dquarkus.datasource.jdbc.url=jdbc:postgresql://127.0.0.1:%d/%s?ApplicationName=%s"
-                        .formatted(toDatabase.port(), database, name),
-                "-Dquarkus.log.file.enabled=true",
-                "-Dquarkus.log.file.path=" + home.resolve(name + ".log"),
-                "-Dquarkus.log.file.rotation.rotate-on-boot=false",
-                "-jar",
-                ProjectLayout.ledgerAppJar().toString()));
+        String url =
+                "jdbc:postgresql://127.0.0.1:%d/%s?ApplicationName=%s".formatted(toDatabase.port(), database, name);
+        command.addAll(application.arguments(
+                settings,
+                new PostgresAccess(url, settings.role().user(), settings.role().password()),
+                home.resolve(name + ".log")));
         process = RunningCommand.start(command);
     }
 

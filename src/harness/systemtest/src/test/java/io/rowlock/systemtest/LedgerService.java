@@ -21,7 +21,14 @@ final class LedgerService implements AutoCloseable {
     private final String database;
 
     /** @param database has Rowlock's functions */
-    LedgerService(String side, PostgresServer server, String database, Cluster cluster, String input, String output) {
+    LedgerService(
+            LedgerApplication application,
+            String side,
+            PostgresServer server,
+            String database,
+            Cluster cluster,
+            String input,
+            String output) {
         this.side = side;
         this.server = server;
         this.database = database;
@@ -35,22 +42,11 @@ final class LedgerService implements AutoCloseable {
                 "CREATE TABLE public.account (id integer PRIMARY KEY, balance bigint NOT NULL DEFAULT 0)",
                 "INSERT INTO public.account SELECT generate_series(0, " + (TransferSender.ACCOUNTS - 1) + ")",
                 "GRANT SELECT, INSERT, UPDATE ON public.posting, public.account TO " + role.user());
-        Map<String, String> settings = Map.of(
-                "ledger.side",
-                side,
-                "kafka.bootstrap.servers",
-                cluster.bootstrap(),
-                "mp.messaging.incoming.in.topic",
-                input,
-                "mp.messaging.outgoing.out.topic",
-                output,
-                "quarkus.datasource.username",
-                role.user(),
-                "quarkus.datasource.password",
-                role.password());
+        LedgerApplication.Settings settings =
+                new LedgerApplication.Settings(side, cluster.bootstrap(), input, output, role);
         instances = IntStream.of(1, 2)
                 .mapToObj(number -> new LedgerInstance(
-                        side + "-" + number, cluster.processes().home(), server, database, settings))
+                        side + "-" + number, cluster.processes().home(), server, database, application, settings))
                 .toList();
     }
 

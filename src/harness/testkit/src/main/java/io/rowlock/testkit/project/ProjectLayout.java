@@ -40,6 +40,12 @@ public final class ProjectLayout {
         return built(root().resolve("src/harness/ledger-app/target/quarkus-app/quarkus-run.jar"));
     }
 
+    /** The class path of the ledger test's service on Spring Boot. */
+    public static String springLedgerClassPath() {
+        Path target = root().resolve("src/harness/spring-ledger-app/target");
+        return built(target.resolve("classes")) + File.pathSeparator + built(target.resolve("libs")) + "/*";
+    }
+
     /** The application that has exactly-once and outbox channels. */
     public static Path sqlAppJar() {
         return built(root().resolve("src/harness/sql-app/target/quarkus-app/quarkus-run.jar"));

@@ -1,0 +1,126 @@
+package io.rowlock.spring;
+
+import java.sql.Types;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.Headers;
+import org.apache.kafka.common.header.internals.RecordHeaders;
+import org.apache.kafka.common.serialization.Serializer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanUtils;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Writes records in the current database transaction, with {@code rowlock.produce}. A record reaches its topic once if the transaction
+ * commits, and never otherwise. Thread-safe.
+ */
+public final class OutboxTemplate<K, V> {
+
+    private static final String PRODUCE = "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::jsonb, ?::integer)";
+
+    private final DataSource dataSource;
+    private final JdbcTemplate jdbc;
+    private final Serializer<K> keys;
+    private final Serializer<V> values;
+
+    /** Uses the serializers of a producer factory. */
+    public OutboxTemplate(DataSource dataSource, ProducerFactory<K, V> producers) {
+        this(
+                dataSource,
+                serializer(producers.getKeySerializer(), producers.getConfigurationProperties(), true),
+                serializer(producers.getValueSerializer(), producers.getConfigurationProperties(), false));
+    }
+
+    /** Uses serializers that are already configured. */
+    public OutboxTemplate(DataSource dataSource, Serializer<K> keys, Serializer<V> values) {
+        this.dataSource = dataSource;
+        this.jdbc = new JdbcTemplate(dataSource);
+        this.keys = keys;
+        this.values = values;
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T> Serializer<T> serializer(
+            @Nullable Serializer<T> given, Map<String, Object> settings, boolean isKey) {
+        Serializer<T> serializer = given;
+        if (serializer == null) {
+            String setting =
+                    isKey ? ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG : ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG;
+            if (!(ConfigDef.parseType(setting, settings.get(setting), ConfigDef.Type.CLASS) instanceof Class<?> type)) {
+                throw new IllegalArgumentException("The outbox needs the producer setting " + setting);
+            }
+            serializer = BeanUtils.instantiateClass(type, Serializer.class);
+        }
+        serializer.configure(settings, isKey);
+        return serializer;
+    }
+
+    /** Writes a record without a key. */
+    public void send(String topic, @Nullable V value) {
+        send(topic, null, value);
+    }
+
+    /** Writes a record to the partition that Kafka's Java producer selects for the key. */
+    public void send(String topic, @Nullable K key, @Nullable V value) {
+        send(new ProducerRecord<>(topic, key, value));
+    }
+
+    /**
+     * Writes a record with its headers and its partition, if it has one.
+     *
+     * @throws IllegalTransactionStateException without a transaction of the data source
+     * @throws IllegalArgumentException if the record has a timestamp
+     * @throws org.springframework.dao.DataAccessException if the database rejects the record, for example because of its size
+     */
+    public void send(ProducerRecord<K, V> record) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                || !TransactionSynchronizationManager.hasResource(dataSource)) {
+            throw new IllegalTransactionStateException("A record for topic " + record.topic()
+                    + " needs a transaction of the outbox's data source. Send it from a @Transactional method");
+        }
+        if (record.timestamp() != null) {
+            throw new IllegalArgumentException("A record for topic " + record.topic()
+                    + " sets a timestamp, which the outbox cannot store. Remove it, or send it in a header");
+        }
+        Headers headers = new RecordHeaders(record.headers().toArray());
+        byte[] key = keys.serialize(record.topic(), headers, record.key());
+        byte[] value = values.serialize(record.topic(), headers, record.value());
+        jdbc.query(
+                PRODUCE,
+                produce -> {
+                    produce.setString(1, record.topic());
+                    produce.setBytes(2, key);
+                    produce.setBytes(3, value);
+                    produce.setString(4, json(headers.toArray()));
+                    produce.setObject(5, record.partition(), Types.INTEGER);
+                },
+                row -> {});
+    }
+
+    private static @Nullable String json(Header[] headers) {
+        return headers.length == 0
+                ? null
+                : Arrays.stream(headers).map(OutboxTemplate::json).collect(Collectors.joining(",", "[", "]"));
+    }
+
+    private static String json(Header header) {
+        String name = header.key()
+                .chars()
+                .mapToObj(c -> c < ' ' || c == '"' || c == '\\' ? "\\u%04x".formatted(c) : String.valueOf((char) c))
+                .collect(Collectors.joining());
+        return header.value() == null
+                ? "{\"key\":\"" + name + "\",\"value\":null}"
+                : "{\"key\":\"" + name + "\",\"base64\":\""
+                        + Base64.getEncoder().encodeToString(header.value()) + "\"}";
+    }
+}

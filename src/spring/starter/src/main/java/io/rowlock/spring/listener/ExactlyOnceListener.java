@@ -1,0 +1,189 @@
+package io.rowlock.spring.listener;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.kafka.listener.BatchListenerFailedException;
+import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.ListenerExecutionFailedException;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** Starts the transaction that a listener's method joins, and advances the positions in it. The method sees only new records. */
+final class ExactlyOnceListener implements InvocationHandler {
+
+    private static final Log LOG = LogFactory.getLog(ExactlyOnceListener.class);
+
+    private final Object listener;
+    private final PositionStore store;
+    private final AtomicBoolean hasReportedSkipping = new AtomicBoolean();
+
+    private ExactlyOnceListener(Object listener, PositionStore store) {
+        this.listener = listener;
+        this.store = store;
+    }
+
+    /** The container decides by a listener's interfaces how it calls it, so the result has the same ones. */
+    static Object around(Object listener, PositionStore store) {
+        Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
+        interfaces.add(DelegatingMessageListener.class);
+        return Proxy.newProxyInstance(
+                listener.getClass().getClassLoader(),
+                interfaces.toArray(Class<?>[]::new),
+                new ExactlyOnceListener(listener, store));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
+        return switch (method.getName()) {
+            case "getDelegate" -> listener;
+            case "isAsyncReplies" -> false;
+            case "onMessage" -> {
+                deliver(method, arguments);
+                yield null;
+            }
+            default -> ReflectionUtils.invokeMethod(method, listener, arguments);
+        };
+    }
+
+    /** @param arguments the record or batch, the acknowledgment, and the consumer */
+    private void deliver(Method onMessage, Object[] arguments) {
+        GroupPositions positions = PositionedConsumer.positionsOf(arguments[2]);
+        Map<TopicPartition, List<ConsumerRecord<Object, Object>>> records = current(positions, arguments[0]);
+        if (records.isEmpty()) {
+            return;
+        }
+        AtomicBoolean wasCalled = new AtomicBoolean();
+        AtomicReference<RuntimeException> thrown = new AtomicReference<>();
+        Set<TopicPartition> advanced;
+        try {
+            advanced = store.inTransaction(() -> {
+                Map<TopicPartition, List<ConsumerRecord<Object, Object>>> fresh = new HashMap<>();
+                records.forEach((id, some) -> {
+                    if (advance(positions, id, some)) {
+                        fresh.put(id, some);
+                    }
+                });
+                if (!fresh.isEmpty()) {
+                    wasCalled.set(true);
+                    try {
+                        ReflectionUtils.invokeMethod(
+                                onMessage, listener, like(arguments[0], fresh), null, arguments[2]);
+                    } catch (RuntimeException e) {
+                        thrown.set(e);
+                        throw e;
+                    }
+                }
+                return fresh.keySet();
+            });
+        } catch (RuntimeException e) {
+            // If the rollback fails too, Spring throws that failure instead of the method's.
+            boolean rollbackFailed = thrown.get() != null && !e.equals(thrown.get());
+            if (wasCalled.get() && !rollbackFailed && !isConnectionLoss(e)) {
+                throw forWholeBatch(e);
+            }
+            // The record is not at fault, so the error handler must not count this attempt and skip it.
+            positions.rewind(records.keySet(), e);
+            return;
+        }
+        records.forEach((id, some) -> notePassed(positions, id, some.get(some.size() - 1), advanced.contains(id)));
+    }
+
+    /** Returns the records that were fetched since their position was loaded, in lock order. */
+    @SuppressWarnings("unchecked")
+    private static Map<TopicPartition, List<ConsumerRecord<Object, Object>>> current(
+            GroupPositions positions, Object data) {
+        Map<TopicPartition, List<ConsumerRecord<Object, Object>>> current = new TreeMap<>(GroupPositions.LOCK_ORDER);
+        for (Object each : data instanceof Iterable<?> batch ? batch : List.of(data)) {
+            ConsumerRecord<Object, Object> record = (ConsumerRecord<Object, Object>) each;
+            TopicPartition id = new TopicPartition(record.topic(), record.partition());
+            PartitionPosition partition = positions.loaded(id);
+            if (partition != null && partition.wasFetched(record.offset())) {
+                current.computeIfAbsent(id, any -> new ArrayList<>()).add(record);
+            }
+        }
+        return current;
+    }
+
+    private static Object like(Object data, Map<TopicPartition, List<ConsumerRecord<Object, Object>>> records) {
+        if (data instanceof ConsumerRecords) {
+            return new ConsumerRecords<>(records, Map.of());
+        }
+        if (data instanceof List) {
+            List<ConsumerRecord<Object, Object>> batch = new ArrayList<>();
+            records.values().forEach(batch::addAll);
+            return batch;
+        }
+        return data;
+    }
+
+    /** Returns false if all records were already processed, and fails if only some were. */
+    private boolean advance(GroupPositions positions, TopicPartition id, List<ConsumerRecord<Object, Object>> records) {
+        ConsumerRecord<?, ?> first = records.get(0);
+        ConsumerRecord<?, ?> last = records.get(records.size() - 1);
+        long expected = Objects.requireNonNull(positions.loaded(id)).offset();
+        boolean isNew = store.consume(positions.group(), id, first.offset(), expected, epoch(first));
+        if (records.size() > 1
+                && store.consume(positions.group(), id, last.offset(), first.offset() + 1, epoch(last)) != isNew) {
+            throw new IllegalStateException("Another consumer has processed a part of the batch");
+        }
+        return isNew;
+    }
+
+    private void notePassed(GroupPositions positions, TopicPartition id, ConsumerRecord<?, ?> last, boolean wasNew) {
+        PartitionPosition partition = positions.loaded(id);
+        if (partition != null
+                && !partition.passed(last.offset(), epoch(last), wasNew)
+                && !hasReportedSkipping.getAndSet(true)) {
+            LOG.warn("Group " + positions.group() + " skips the records of " + id + " below its position "
+                    + partition.offset() + ". If the topic was re-created, reset the group's offsets");
+        }
+    }
+
+    private static int epoch(ConsumerRecord<?, ?> record) {
+        return record.leaderEpoch().orElse(-1);
+    }
+
+    private static boolean isConnectionLoss(Throwable failure) {
+        return causes(failure)
+                .anyMatch(cause -> cause instanceof SQLException sql
+                        && sql.getSQLState() != null
+                        && sql.getSQLState().matches("08...|57P0.|25P03"));
+    }
+
+    /**
+     * For a {@link BatchListenerFailedException}, the error handler commits the records before the one that it names. Their work was
+     * rolled back with the batch, so they would be lost. The result therefore has no such cause.
+     */
+    private static RuntimeException forWholeBatch(RuntimeException failure) {
+        if (causes(failure).noneMatch(BatchListenerFailedException.class::isInstance)) {
+            return failure;
+        }
+        RuntimeException whole =
+                new ListenerExecutionFailedException("A record failed, so its whole batch was rolled back");
+        whole.addSuppressed(failure);
+        return whole;
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(100);
+    }
+}

@@ -1,0 +1,96 @@
+package io.rowlock.spring.listener;
+
+import java.util.Map;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerContainerFactory;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
+import org.springframework.util.backoff.ExponentialBackOff;
+
+/** Gives the container of each transactional listener a {@link PositionedConsumer} and an {@link ExactlyOnceListener}. */
+public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
+
+    private final BeanFactory beans;
+
+    ExactlyOnceRegistry(BeanFactory beans) {
+        this.beans = beans;
+    }
+
+    @Override
+    protected MessageListenerContainer createListenerContainer(
+            KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory) {
+        ListenerMethods methods = ListenerMethods.of(endpoint);
+        TransactionAttribute transaction = methods.transaction();
+        if (transaction == null) {
+            return super.createListenerContainer(endpoint, factory);
+        }
+        if (!(factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> containers)) {
+            throw methods.rejection("it has retry topics, a share consumer or a custom container factory");
+        }
+        PositionStore store = new PositionStore(
+                beans.getBean(DataSource.class), new TransactionTemplate(manager(transaction), transaction));
+        AbstractMessageListenerContainer<?, ?> container = createWithPositions(endpoint, containers, store);
+        ContainerProperties properties = container.getContainerProperties();
+        methods.checkContainer(properties);
+        store.checkIfReachable(methods);
+
+        properties.getKafkaConsumerProperties().setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
+        // The container must commit before its next poll. A later commit could pass records that were fetched again.
+        properties.setAckMode(ContainerProperties.AckMode.BATCH);
+        properties.setSyncCommits(true);
+        properties.setAssignmentCommitOption(ContainerProperties.AssignmentCommitOption.NEVER);
+        properties.setMessageListener(
+                ExactlyOnceListener.around(Objects.requireNonNull(properties.getMessageListener()), store));
+        if (container.getCommonErrorHandler() == null) {
+            container.setCommonErrorHandler(retryForever());
+        }
+        return container;
+    }
+
+    private PlatformTransactionManager manager(TransactionAttribute transaction) {
+        String qualifier = transaction.getQualifier();
+        return qualifier != null && StringUtils.hasText(qualifier)
+                ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, qualifier)
+                : beans.getBean(PlatformTransactionManager.class);
+    }
+
+    /**
+     * A container keeps the consumer factory that its container factory had when it was created. Other listeners share that container
+     * factory, so it gets its own consumer factory back. The registry creates one container at a time.
+     */
+    private <K, V> AbstractMessageListenerContainer<?, ?> createWithPositions(
+            KafkaListenerEndpoint endpoint,
+            AbstractKafkaListenerContainerFactory<?, K, V> containers,
+            PositionStore store) {
+        ConsumerFactory<? super K, ? super V> consumers = Objects.requireNonNull(containers.getConsumerFactory());
+        containers.setConsumerFactory(PositionedConsumer.around(consumers, store));
+        try {
+            return (AbstractMessageListenerContainer<?, ?>) super.createListenerContainer(endpoint, containers);
+        } finally {
+            containers.setConsumerFactory(consumers);
+        }
+    }
+
+    /** Spring's default handler would skip a record after ten attempts. */
+    private static DefaultErrorHandler retryForever() {
+        ExponentialBackOff backOff = new ExponentialBackOff(PartitionPosition.BACKOFF_MIN_MILLIS, 2);
+        backOff.setMaxInterval(PartitionPosition.BACKOFF_MAX_MILLIS);
+        DefaultErrorHandler handler = new DefaultErrorHandler(backOff);
+        handler.setClassifications(Map.of(), true);
+        return handler;
+    }
+}

@@ -1,0 +1,193 @@
+package io.rowlock.spring.listener;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Loads, rewinds and mirrors the positions of one consumer, as docs/design/sql-positions.md describes. Confined to its thread. */
+final class GroupPositions {
+
+    /** The order in which every transaction locks positions. */
+    static final Comparator<TopicPartition> LOCK_ORDER =
+            Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
+
+    private static final Log LOG = LogFactory.getLog(GroupPositions.class);
+
+    private final Consumer<?, ?> consumer;
+    private final PositionStore store;
+    private final String group;
+    private final NavigableMap<TopicPartition, PartitionPosition> partitions = new TreeMap<>(LOCK_ORDER);
+    private boolean isMirrored;
+
+    GroupPositions(Consumer<?, ?> consumer, PositionStore store) {
+        this.consumer = consumer;
+        this.store = store;
+        this.group = consumer.groupMetadata().groupId();
+    }
+
+    String group() {
+        return group;
+    }
+
+    void assign(Collection<TopicPartition> added) {
+        added.forEach(id -> partitions.put(id, new PartitionPosition()));
+    }
+
+    void revoke(Collection<TopicPartition> removed) {
+        removed.forEach(partitions::remove);
+    }
+
+    /** Returns null for a partition that is revoked, or whose position is not loaded. */
+    @Nullable
+    PartitionPosition loaded(TopicPartition id) {
+        PartitionPosition partition = partitions.get(id);
+        return partition != null && partition.isLoaded() ? partition : null;
+    }
+
+    List<TopicPartition> unloaded() {
+        return select(partition -> !partition.isLoaded());
+    }
+
+    private List<TopicPartition> select(Predicate<PartitionPosition> condition) {
+        return partitions.entrySet().stream()
+                .filter(each -> condition.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    long nanosUntilLoad() {
+        return partitions.values().stream()
+                .filter(partition -> !partition.isLoaded())
+                .mapToLong(PartitionPosition::nanosUntilLoad)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
+    /** Seeks to the positions whose backoff has ended. */
+    void loadDue() {
+        List<TopicPartition> due = select(partition -> !partition.isLoaded() && partition.nanosUntilLoad() == 0);
+        if (due.isEmpty()) {
+            return;
+        }
+        try {
+            starts(due).forEach((id, start) -> {
+                // The offset's leader epoch lets the consumer detect a truncation.
+                consumer.seek(id, start);
+                Objects.requireNonNull(partitions.get(id)).loaded(start);
+            });
+        } catch (WakeupException | InterruptException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            rewind(due, e);
+        }
+    }
+
+    /** Commits the starts before any record is delivered. Otherwise a restart would apply a reset again, or skip records with "latest". */
+    private Map<TopicPartition, OffsetAndMetadata> starts(List<TopicPartition> ids) {
+        Map<TopicPartition, PositionStore.Stored> stored = new HashMap<>();
+        isMirrored = store.inTransaction(() -> {
+            boolean isApplicationDatabase = store.isApplicationDatabase();
+            if (isApplicationDatabase) {
+                ids.forEach(id -> store.read(group, id).ifPresent(position -> stored.put(id, position)));
+            }
+            return isApplicationDatabase;
+        });
+        Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(ids));
+        Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
+        Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
+        for (TopicPartition id : ids) {
+            OffsetAndMetadata start = start(id, stored.get(id), committed.get(id));
+            starts.put(id, start);
+            if (!start.equals(committed.get(id))) {
+                commits.put(id, start);
+            }
+        }
+        if (!commits.isEmpty()) {
+            consumer.commitSync(commits);
+        }
+        return starts;
+    }
+
+    private OffsetAndMetadata start(
+            TopicPartition id, PositionStore.@Nullable Stored stored, @Nullable OffsetAndMetadata committed) {
+        if (!isMirrored && committed != null) {
+            return committed;
+        }
+        if (stored != null && (committed == null || committed.metadata().equals(PositionStore.TAG))) {
+            return stored.position();
+        }
+        long offset = committed == null ? consumer.position(id) : committed.offset();
+        if (isMirrored) {
+            store.inTransaction(() -> {
+                store.reset(group, id, offset, stored == null ? 0 : stored.version());
+                return true;
+            });
+        }
+        return PositionStore.position(offset, -1);
+    }
+
+    /** Reads partitions again from their stored positions, after a backoff. */
+    void rewind(Collection<TopicPartition> ids, RuntimeException cause) {
+        LOG.warn("Group " + group + " reads " + ids + " again from the stored positions: "
+                + NestedExceptionUtils.getMostSpecificCause(cause));
+        ids.forEach(id -> Objects.requireNonNull(partitions.get(id)).rewind());
+    }
+
+    /** Advances the positions past records that the error handler has recovered or an interceptor has dropped. */
+    void pass(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        offsets.forEach((id, next) -> {
+            PartitionPosition partition = loaded(id);
+            long last = next.offset() - 1;
+            if (partition == null || last < partition.offset() || !partition.wasFetched(last)) {
+                return;
+            }
+            int epoch = next.leaderEpoch().orElse(-1);
+            try {
+                partition.passed(
+                        last,
+                        epoch,
+                        store.inTransaction(() -> store.consume(group, id, last, partition.offset(), epoch)));
+            } catch (RuntimeException e) {
+                rewind(List.of(id), e);
+            }
+        });
+    }
+
+    /** Copies the positions of an application's database to the group, which only serves to show the lag. */
+    void mirror() {
+        if (!isMirrored) {
+            return;
+        }
+        Map<TopicPartition, OffsetAndMetadata> due = new HashMap<>();
+        partitions.forEach((id, partition) -> {
+            OffsetAndMetadata position = partition.takeUnmirrored();
+            if (position != null) {
+                due.put(id, position);
+            }
+        });
+        if (!due.isEmpty()) {
+            consumer.commitAsync(due, (offsets, failure) -> {
+                if (failure != null) {
+                    LOG.debug("Group " + group + " failed to commit " + due + ", and retries", failure);
+                    partitions.values().forEach(PartitionPosition::mirrorFailed);
+                }
+            });
+        }
+    }
+}

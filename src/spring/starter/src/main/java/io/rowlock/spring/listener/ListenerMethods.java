@@ -1,0 +1,94 @@
+package io.rowlock.spring.listener;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
+import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
+import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
+import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+
+/** The methods of one listener, and the rules that they must meet to be exactly-once. */
+record ListenerMethods(Class<?> type, List<Method> methods) {
+
+    private static final String SWITCH = "rowlock.exactly-once";
+    private static final TransactionAttributeSource ANNOTATIONS = new AnnotationTransactionAttributeSource(false);
+
+    /** The list is empty for a listener that is switched off, or that does not come from an annotation. */
+    static ListenerMethods of(KafkaListenerEndpoint endpoint) {
+        Properties properties = endpoint.getConsumerProperties();
+        if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> annotated)
+                || (properties != null && "false".equals(properties.getProperty(SWITCH)))) {
+            return new ListenerMethods(Object.class, List.of());
+        }
+        return new ListenerMethods(
+                AopUtils.getTargetClass(annotated.getBean()),
+                annotated instanceof MultiMethodKafkaListenerEndpoint<?, ?> handlers
+                        ? handlers.getMethods()
+                        : List.of(annotated.getMethod()));
+    }
+
+    /** Returns the transaction of the methods, or null if they have none. Throws if they cannot be exactly-once. */
+    @Nullable
+    TransactionAttribute transaction() {
+        List<TransactionAttribute> all = methods.stream()
+                .map(method -> ANNOTATIONS.getTransactionAttribute(method, type))
+                .filter(Objects::nonNull)
+                .toList();
+        if (all.isEmpty()) {
+            return null;
+        }
+        TransactionAttribute first = all.get(0);
+        require(
+                all.size() == methods.size() && all.stream().allMatch(first::equals),
+                "its handlers have different @Transactional annotations");
+        require(
+                first.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED && !first.isReadOnly(),
+                "its transaction is read-only, or has a propagation other than REQUIRED");
+        for (Method method : methods) {
+            require(method.getReturnType() == void.class, "it returns a value; send records with OutboxTemplate");
+            require(
+                    !AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                            && !AnnotatedElementUtils.hasAnnotation(type, Async.class),
+                    "it is @Async");
+            require(
+                    !Arrays.asList(method.getParameterTypes()).contains(Acknowledgment.class),
+                    "it takes an Acknowledgment, but its transaction acknowledges the record");
+        }
+        return first;
+    }
+
+    @SuppressWarnings({"deprecation", "removal"})
+    void checkContainer(ContainerProperties container) {
+        require(
+                container.getTopicPartitions() == null,
+                "it assigns partitions itself instead of subscribing to topics");
+        require(
+                container.getKafkaAwareTransactionManager() == null && container.getTransactionManager() == null,
+                "its container has a transaction manager, for example because of transaction-id-prefix");
+    }
+
+    private void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw rejection(otherwise);
+        }
+    }
+
+    IllegalStateException rejection(String reason) {
+        return new IllegalStateException("Listener " + type.getName() + "."
+                + methods.get(0).getName()
+                + " cannot be exactly-once: " + reason + ". For at-least-once delivery, add properties = \"" + SWITCH
+                + "=false\" to its @KafkaListener");
+    }
+}

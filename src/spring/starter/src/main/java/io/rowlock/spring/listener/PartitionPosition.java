@@ -1,0 +1,80 @@
+package io.rowlock.spring.listener;
+
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.jspecify.annotations.Nullable;
+
+/** What a consumer knows about the position of one assigned partition. Confined to the consumer's thread. */
+final class PartitionPosition {
+
+    static final long BACKOFF_MIN_MILLIS = 100;
+    static final long BACKOFF_MAX_MILLIS = 10_000;
+
+    private static final long NONE = -1;
+
+    /** The stored position is at least this. Null until it is loaded, and after a rewind. */
+    private @Nullable OffsetAndMetadata position;
+
+    private @Nullable OffsetAndMetadata mirrored;
+    private long lastFetched = NONE;
+    private int failures;
+    private long loadAtNanos = System.nanoTime();
+
+    boolean isLoaded() {
+        return position != null;
+    }
+
+    long offset() {
+        return position == null ? NONE : position.offset();
+    }
+
+    long nanosUntilLoad() {
+        return Math.max(0, loadAtNanos - System.nanoTime());
+    }
+
+    void loaded(OffsetAndMetadata start) {
+        position = start;
+        mirrored = start;
+    }
+
+    void fetched(long offset) {
+        lastFetched = offset;
+    }
+
+    /** False for a record that the container still holds from before the last load. Records before it may be missing. */
+    boolean wasFetched(long offset) {
+        return offset <= lastFetched;
+    }
+
+    /** Notes a committed transaction. Returns false if it skipped a record below the known position. */
+    boolean passed(long offset, int leaderEpoch, boolean wasNew) {
+        failures = 0;
+        if (!wasNew && offset < offset()) {
+            return false;
+        }
+        position = PositionStore.position(offset + 1, leaderEpoch);
+        return true;
+    }
+
+    /** Discards the fetched records. The position is loaded again after a backoff. */
+    void rewind() {
+        position = null;
+        lastFetched = NONE;
+        long delay = Math.min(BACKOFF_MAX_MILLIS, BACKOFF_MIN_MILLIS << Math.min(failures++, 16));
+        loadAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay);
+    }
+
+    /** Returns the position if the group's offset does not show it yet. */
+    @Nullable
+    OffsetAndMetadata takeUnmirrored() {
+        if (position == null || position.equals(mirrored)) {
+            return null;
+        }
+        mirrored = position;
+        return position;
+    }
+
+    void mirrorFailed() {
+        mirrored = null;
+    }
+}

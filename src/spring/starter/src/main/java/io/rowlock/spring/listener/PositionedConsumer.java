@@ -1,0 +1,157 @@
+package io.rowlock.spring.listener;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The consumer of an exactly-once container. It returns records only from a partition's stored position on, and turns commits into
+ * advances of that position. Spring's error handlers therefore work unchanged. It is a proxy, because {@link Consumer} gains methods
+ * between Kafka's releases.
+ */
+final class PositionedConsumer<K, V> implements InvocationHandler {
+
+    private final Consumer<K, V> consumer;
+    private final GroupPositions positions;
+
+    /** The partitions that are paused during a poll, because they wait for their position. The container does not see this. */
+    private final Set<TopicPartition> held = new HashSet<>();
+
+    private PositionedConsumer(Consumer<K, V> consumer, PositionStore store) {
+        this.consumer = consumer;
+        this.positions = new GroupPositions(consumer, store);
+    }
+
+    @SuppressWarnings("unchecked")
+    static <K, V> ConsumerFactory<K, V> around(ConsumerFactory<K, V> factory, PositionStore store) {
+        return proxy(ConsumerFactory.class, (proxy, method, arguments) -> {
+            Object result = ReflectionUtils.invokeMethod(method, factory, arguments);
+            return result instanceof Consumer<?, ?> created
+                    ? proxy(Consumer.class, new PositionedConsumer<>(created, store))
+                    : result;
+        });
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    static GroupPositions positionsOf(Object consumer) {
+        return ((PositionedConsumer<?, ?>) Proxy.getInvocationHandler(consumer)).positions;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked")
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] given) {
+        Object[] arguments = given == null ? new Object[0] : given;
+        switch (method.getName()) {
+            case "poll" -> {
+                return poll((Duration) arguments[0]);
+            }
+            case "commitSync" -> {
+                if (arguments.length > 0 && arguments[0] instanceof Map<?, ?> offsets) {
+                    positions.pass((Map<TopicPartition, OffsetAndMetadata>) offsets);
+                }
+                positions.mirror();
+                return null;
+            }
+            case "commitAsync" ->
+                throw new UnsupportedOperationException(
+                        "An exactly-once listener cannot commit offsets. Its transaction advances the position");
+            case "subscribe" -> arguments[1] = new Assignments((ConsumerRebalanceListener) arguments[1]);
+            case "equals" -> {
+                return arguments[0] != null
+                        && Proxy.isProxyClass(arguments[0].getClass())
+                        && equals(Proxy.getInvocationHandler(arguments[0]));
+            }
+            default -> {}
+        }
+        return ReflectionUtils.invokeMethod(method, consumer, arguments);
+    }
+
+    /**
+     * Everything that can block or fail runs before the fetch. An exception after it would drop the fetched records, and the next poll
+     * would continue behind them.
+     */
+    private ConsumerRecords<K, V> poll(Duration timeout) {
+        positions.loadDue();
+        positions.mirror();
+        held.addAll(positions.unloaded());
+        held.removeAll(consumer.paused());
+        consumer.pause(held);
+        try {
+            return admit(
+                    consumer.poll(Collections.min(List.of(timeout, Duration.ofNanos(positions.nanosUntilLoad())))));
+        } finally {
+            consumer.resume(held);
+            held.clear();
+        }
+    }
+
+    /** Drops the records of partitions that were assigned during the poll. */
+    private ConsumerRecords<K, V> admit(ConsumerRecords<K, V> fetched) {
+        Map<TopicPartition, List<ConsumerRecord<K, V>>> admitted = new HashMap<>();
+        for (TopicPartition id : fetched.partitions()) {
+            List<ConsumerRecord<K, V>> records = fetched.records(id);
+            PartitionPosition partition = positions.loaded(id);
+            if (partition == null) {
+                consumer.seek(id, records.get(0).offset());
+            } else {
+                partition.fetched(records.get(records.size() - 1).offset());
+                admitted.put(id, records);
+            }
+        }
+        return admitted.size() == fetched.partitions().size() ? fetched : new ConsumerRecords<>(admitted, Map.of());
+    }
+
+    private final class Assignments implements ConsumerRebalanceListener {
+        private final ConsumerRebalanceListener container;
+
+        Assignments(ConsumerRebalanceListener container) {
+            this.container = container;
+        }
+
+        @Override
+        public void onPartitionsAssigned(Collection<TopicPartition> added) {
+            positions.assign(added);
+            container.onPartitionsAssigned(added);
+        }
+
+        @Override
+        public void onPartitionsRevoked(Collection<TopicPartition> removed) {
+            try {
+                container.onPartitionsRevoked(removed);
+            } finally {
+                forget(removed);
+            }
+        }
+
+        @Override
+        public void onPartitionsLost(Collection<TopicPartition> removed) {
+            forget(removed);
+            container.onPartitionsLost(removed);
+        }
+
+        private void forget(Collection<TopicPartition> removed) {
+            positions.revoke(removed);
+            removed.forEach(held::remove);
+        }
+    }
+}

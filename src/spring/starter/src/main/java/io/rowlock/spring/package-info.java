@@ -1,0 +1,5 @@
+/** The public API of the Spring Boot starter. */
+@NullMarked
+package io.rowlock.spring;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,179 @@
+package io.rowlock.spring.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.wait.Wait;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.MessageListenerContainer;
+
+@SpringBootTest
+@EmbeddedRowlock
+class ExactlyOnceListenerTest {
+    private final EmbeddedBroker broker;
+    private final JdbcTemplate jdbc;
+    private final KafkaTemplate<String, String> kafka;
+    private final KafkaListenerEndpointRegistry registry;
+    private final Admin admin;
+
+    @Autowired
+    ExactlyOnceListenerTest(
+            EmbeddedBroker broker,
+            JdbcTemplate jdbc,
+            KafkaTemplate<String, String> kafka,
+            KafkaListenerEndpointRegistry registry) {
+        this.broker = broker;
+        this.jdbc = jdbc;
+        this.kafka = kafka;
+        this.registry = registry;
+        this.admin = Admin.create(broker.clientProperties());
+    }
+
+    @AfterEach
+    void closeAdmin() {
+        admin.close();
+    }
+
+    @Test
+    void checkedExceptionRollsBackAndLaterRecordsWait() {
+        send("retry", "a", "fails twice", "z");
+
+        assertBookedOnce("retry", 3, "a", "fails twice", "z");
+        assertThat(Listeners.ATTEMPTS).containsEntry("retry fails twice", 3).containsEntry("retry z", 1);
+    }
+
+    @Test
+    void failureInABatchRepeatsTheRecordsBeforeIt() {
+        container("batch").stop();
+        send("batch", "a", "b", "fails twice", "z");
+        container("batch").start();
+
+        assertBookedOnce("batch", 4, "a", "b", "fails twice", "z");
+        assertThat(Listeners.ATTEMPTS).containsEntry("batch a", 3);
+    }
+
+    @Test
+    void handlersOfAClassAreExactlyOnce() {
+        send("handlers", "a", "z");
+
+        assertBookedOnce("handlers", 2, "a", "z");
+    }
+
+    @Test
+    void positionPassesARecordThatTheErrorHandlerHasRecovered() {
+        send("dead", "always fails", "z", "last always fails");
+
+        assertBookedOnce("dead", 3, "z");
+        assertThat(TestApplication.readUntil(broker, "dead-dlt", "dead last always fails"::equals))
+                .extracting(ConsumerRecord::value)
+                .containsExactly("dead always fails", "dead last always fails");
+    }
+
+    @Test
+    void errorHandlerNeverSeesAFailureOfTheDatabase() {
+        send("outage", "a");
+        awaitCommitted("outage", 1);
+        jdbc.execute("""
+                CREATE SEQUENCE rejections;
+                CREATE FUNCTION reject_twice() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    IF nextval('public.rejections') <= 2 THEN RAISE EXCEPTION 'No position now'; END IF;
+                    RETURN NEW;
+                END $$;
+                CREATE TRIGGER outage BEFORE UPDATE ON rowlock.consumer_position
+                FOR EACH ROW WHEN (NEW.group_id = 'outage') EXECUTE FUNCTION reject_twice()
+                """);
+
+        send("outage", "b", "disconnects", "z");
+
+        assertBookedOnce("outage", 4, "a", "b", "disconnects", "z");
+    }
+
+    @Test
+    void recordsThatAnotherConsumerHasProcessedAreSkipped() {
+        send("overtaken", "a");
+        awaitCommitted("overtaken", 1);
+        jdbc.execute("SELECT rowlock.consume('overtaken', 'overtaken', 0, 2)");
+
+        send("overtaken", "b", "c", "z");
+
+        assertBookedOnce("overtaken", 4, "a", "z");
+    }
+
+    @Test
+    void followsResetsByKafkasToolsAndInSql() throws Exception {
+        send("reset", "a", "b");
+        awaitCommitted("reset", 2);
+        container("reset").stop();
+        admin.alterConsumerGroupOffsets("reset", Map.of(new TopicPartition("reset", 0), new OffsetAndMetadata(1)))
+                .all()
+                .get();
+        container("reset").start();
+        awaitCommitted("reset", 2);
+
+        jdbc.execute("SELECT rowlock.reset_position('reset', 'reset', 0, 0)");
+        send("reset", "z");
+
+        assertBookedOnce("reset", 3, "a", "b", "b", "a", "b", "z");
+    }
+
+    @Test
+    void otherListenersOfTheSameFactoryCommitOffsetsAsUsual() {
+        for (String id : List.of("plain", "off")) {
+            send(id, "z");
+            assertThat(awaitCommitted(id, 1).metadata()).isEmpty();
+            assertThat(position(id)).isEmpty();
+        }
+    }
+
+    private MessageListenerContainer container(String id) {
+        return Objects.requireNonNull(registry.getListenerContainer(id));
+    }
+
+    private void send(String topic, String... values) {
+        for (String value : values) {
+            kafka.send(topic, topic + " " + value).join();
+        }
+    }
+
+    private OffsetAndMetadata awaitCommitted(String id, long offset) {
+        return Wait.await("group " + id + " has committed " + offset)
+                .until(
+                        () -> admin.listConsumerGroupOffsets(id)
+                                .partitionsToOffsetAndMetadata()
+                                .get()
+                                .get(new TopicPartition(id, 0)),
+                        committed -> committed != null && committed.offset() == offset);
+    }
+
+    private List<Long> position(String id) {
+        return jdbc.query(
+                "SELECT next_offset FROM rowlock.v_positions WHERE group_id = ?", (row, number) -> row.getLong(1), id);
+    }
+
+    private void assertBookedOnce(String id, long position, String... values) {
+        List<String> expected =
+                List.of(values).stream().map(value -> id + " " + value).toList();
+        awaitCommitted(id, position);
+        assertThat(position(id)).containsExactly(position);
+        assertThat(jdbc.queryForList(
+                        "SELECT value FROM booked WHERE value LIKE ? ORDER BY id", String.class, id + " %"))
+                .isEqualTo(expected);
+        assertThat(TestApplication.readUntil(broker, "receipts", (id + " z")::equals))
+                .extracting(ConsumerRecord::value)
+                .filteredOn(value -> value.startsWith(id + " "))
+                .isEqualTo(expected);
+    }
+}

@@ -1,0 +1,86 @@
+package io.rowlock.spring.test;
+
+import io.rowlock.spring.OutboxTemplate;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaHandler;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.listener.BatchListenerFailedException;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * Listeners that book each value in the table {@code booked} and send it to the topic {@code receipts}. A value can ask for a failure
+ * after that work. Each listener's id is also its topic and its group.
+ */
+class Listeners {
+    static final Map<String, Integer> ATTEMPTS = new ConcurrentHashMap<>();
+
+    private final JdbcTemplate jdbc;
+    private final OutboxTemplate<String, String> outbox;
+
+    Listeners(JdbcTemplate jdbc, OutboxTemplate<String, String> outbox) {
+        this.jdbc = jdbc;
+        this.outbox = outbox;
+    }
+
+    @KafkaListener(id = "retry", topics = "retry")
+    @KafkaListener(id = "reset", topics = "reset")
+    @KafkaListener(id = "overtaken", topics = "overtaken")
+    @KafkaListener(id = "dead", topics = "dead", containerFactory = "deadLetters")
+    @KafkaListener(id = "outage", topics = "outage", containerFactory = "deadLetters")
+    @Transactional
+    public void one(String value) throws IOException {
+        if (!book(value)) {
+            throw new IOException("Failure for " + value);
+        }
+    }
+
+    @KafkaListener(id = "batch", topics = "batch", batch = "true")
+    @Transactional
+    public void many(List<String> values) {
+        for (int i = 0; i < values.size(); i++) {
+            if (!book(values.get(i))) {
+                throw new BatchListenerFailedException("Failure for " + values.get(i), i);
+            }
+        }
+    }
+
+    @KafkaListener(id = "plain", topics = "plain")
+    public void withoutTransaction(String value) {
+        ATTEMPTS.merge(value, 1, Integer::sum);
+    }
+
+    @KafkaListener(id = "off", topics = "off", properties = "rowlock.exactly-once=false")
+    @Transactional
+    public void switchedOff(String value) {
+        book(value);
+    }
+
+    boolean book(String value) {
+        int attempt = ATTEMPTS.merge(value, 1, Integer::sum);
+        jdbc.update("INSERT INTO booked (value) VALUES (?)", value);
+        outbox.send("receipts", "key", value);
+        if (value.endsWith("disconnects") && attempt == 1) {
+            jdbc.execute("SELECT pg_terminate_backend(pg_backend_pid())");
+        }
+        return !value.endsWith("always fails") && !(value.endsWith("fails twice") && attempt <= 2);
+    }
+
+    @KafkaListener(id = "handlers", topics = "handlers")
+    @Transactional
+    static class Handlers {
+        private final Listeners listeners;
+
+        Handlers(Listeners listeners) {
+            this.listeners = listeners;
+        }
+
+        @KafkaHandler
+        public void text(String value) {
+            listeners.book(value);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package io.rowlock.spring.test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.spring.OutboxTemplate;
+import java.util.List;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.dao.DataAccessException;
+import org.springframework.transaction.IllegalTransactionStateException;
+import org.springframework.transaction.support.TransactionTemplate;
+
+@SpringBootTest
+@EmbeddedRowlock
+class OutboxTemplateTest {
+    private final EmbeddedBroker broker;
+    private final OutboxTemplate<String, String> outbox;
+    private final TransactionTemplate transactions;
+
+    @Autowired
+    OutboxTemplateTest(EmbeddedBroker broker, OutboxTemplate<String, String> outbox, TransactionTemplate transactions) {
+        this.broker = broker;
+        this.outbox = outbox;
+        this.transactions = transactions;
+    }
+
+    @Test
+    void onlyCommittedRecordsArriveAndKeepTheirHeaders() {
+        ProducerRecord<String, String> tombstone = new ProducerRecord<>("events", 0, "Zoë", null);
+        tombstone
+                .headers()
+                .add("a \"b\" \\ \n é 😀", new byte[] {0, -1})
+                .add("twice", null)
+                .add("twice", new byte[0]);
+
+        transactions.executeWithoutResult(status -> {
+            outbox.send("events", "rolled back");
+            status.setRollbackOnly();
+        });
+        transactions.executeWithoutResult(status -> {
+            outbox.send(tombstone);
+            outbox.send("events", "last");
+        });
+
+        List<ConsumerRecord<String, String>> records = TestApplication.readUntil(broker, "events", "last"::equals);
+        assertThat(records).extracting(ConsumerRecord::key).containsExactly("Zoë", null);
+        assertThat(records).extracting(ConsumerRecord::value).containsExactly(null, "last");
+        assertThat(records.get(0).headers().toArray())
+                .isEqualTo(tombstone.headers().toArray());
+    }
+
+    @Test
+    void rejectsARecordOutsideATransaction() {
+        assertThatThrownBy(() -> outbox.send("events", "value"))
+                .isInstanceOf(IllegalTransactionStateException.class)
+                .hasMessageContaining("@Transactional");
+    }
+
+    @Test
+    void rejectsATimestampAndAnOversizedRecord() {
+        assertThatThrownBy(() -> send(new ProducerRecord<>("events", 0, 1L, "key", "value")))
+                .hasMessageContaining("sets a timestamp");
+        assertThatThrownBy(() -> send(new ProducerRecord<>("events", "x".repeat(2 << 20))))
+                .isInstanceOf(DataAccessException.class)
+                .rootCause()
+                .hasMessageContaining("bytes");
+    }
+
+    private void send(ProducerRecord<String, String> record) {
+        transactions.executeWithoutResult(status -> outbox.send(record));
+    }
+}
