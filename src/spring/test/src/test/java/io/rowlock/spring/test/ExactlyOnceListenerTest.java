@@ -57,7 +57,9 @@ class ExactlyOnceListenerTest {
 
     @Test
     void failureInABatchRepeatsTheRecordsBeforeIt() {
+        awaitCommitted("batch", 0);
         container("batch").stop();
+        awaitEmpty("batch");
         send("batch", "a", "b", "fails twice", "z");
         container("batch").start();
 
@@ -117,6 +119,7 @@ class ExactlyOnceListenerTest {
         send("reset", "a", "b");
         awaitCommitted("reset", 2);
         container("reset").stop();
+        awaitEmpty("reset");
         admin.alterConsumerGroupOffsets("reset", Map.of(new TopicPartition("reset", 0), new OffsetAndMetadata(1)))
                 .all()
                 .get();
@@ -156,6 +159,17 @@ class ExactlyOnceListenerTest {
                                 .get()
                                 .get(new TopicPartition(id, 0)),
                         committed -> committed != null && committed.offset() == offset);
+    }
+
+    private void awaitEmpty(String id) {
+        Wait.until(
+                "group " + id + " is empty",
+                () -> admin.describeConsumerGroups(List.of(id))
+                        .all()
+                        .get()
+                        .get(id)
+                        .members()
+                        .isEmpty());
     }
 
     private List<Long> position(String id) {
