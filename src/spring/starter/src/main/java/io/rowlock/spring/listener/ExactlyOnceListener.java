@@ -87,6 +87,7 @@ final class ExactlyOnceListener implements InvocationHandler {
                     try {
                         ReflectionUtils.invokeMethod(
                                 onMessage, listener, like(arguments[0], fresh), null, arguments[2]);
+                        store.checkNotAborted();
                     } catch (RuntimeException e) {
                         thrown.set(e);
                         throw e;
@@ -174,13 +175,12 @@ final class ExactlyOnceListener implements InvocationHandler {
      * rolled back with the batch, so they would be lost. The result therefore has no such cause.
      */
     private static RuntimeException forWholeBatch(RuntimeException failure) {
-        if (causes(failure).noneMatch(BatchListenerFailedException.class::isInstance)) {
-            return failure;
-        }
-        RuntimeException whole =
-                new ListenerExecutionFailedException("A record failed, so its whole batch was rolled back");
-        whole.addSuppressed(failure);
-        return whole;
+        return causes(failure)
+                .filter(BatchListenerFailedException.class::isInstance)
+                .reduce((outer, inner) -> inner)
+                .<RuntimeException>map(named -> new ListenerExecutionFailedException(
+                        "The whole batch was rolled back: " + named.getMessage(), named.getCause()))
+                .orElse(failure);
     }
 
     private static Stream<Throwable> causes(Throwable failure) {

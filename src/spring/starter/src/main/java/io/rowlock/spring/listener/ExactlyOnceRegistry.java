@@ -1,6 +1,5 @@
 package io.rowlock.spring.listener;
 
-import java.util.Map;
 import java.util.Objects;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
@@ -13,13 +12,11 @@ import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
-import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.StringUtils;
-import org.springframework.util.backoff.ExponentialBackOff;
 
 /** Gives the container of each transactional listener a {@link PositionedConsumer} and an {@link ExactlyOnceListener}. */
 public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
@@ -45,18 +42,23 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
                 beans.getBean(DataSource.class), new TransactionTemplate(manager(transaction), transaction));
         AbstractMessageListenerContainer<?, ?> container = createWithPositions(endpoint, containers, store);
         ContainerProperties properties = container.getContainerProperties();
-        methods.checkContainer(properties);
+        methods.checkContainer(container, Boolean.TRUE.equals(endpoint.getBatchListener()));
         store.checkIfReachable(methods);
 
         properties.getKafkaConsumerProperties().setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
         // The container must commit before its next poll. A later commit could pass records that were fetched again.
         properties.setAckMode(ContainerProperties.AckMode.BATCH);
         properties.setSyncCommits(true);
+        properties.setAsyncAcks(false);
+        // This would commit the fetch position, and so pass records that are fetched but not processed.
+        properties.setFixTxOffsets(false);
+        // This would keep records across a rewind. An error handler could then seek behind one, beyond the position.
+        properties.setPauseImmediate(false);
         properties.setAssignmentCommitOption(ContainerProperties.AssignmentCommitOption.NEVER);
         properties.setMessageListener(
                 ExactlyOnceListener.around(Objects.requireNonNull(properties.getMessageListener()), store));
         if (container.getCommonErrorHandler() == null) {
-            container.setCommonErrorHandler(retryForever());
+            container.setCommonErrorHandler(RetryForever.handler());
         }
         return container;
     }
@@ -83,14 +85,5 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         } finally {
             containers.setConsumerFactory(consumers);
         }
-    }
-
-    /** Spring's default handler would skip a record after ten attempts. */
-    private static DefaultErrorHandler retryForever() {
-        ExponentialBackOff backOff = new ExponentialBackOff(PartitionPosition.BACKOFF_MIN_MILLIS, 2);
-        backOff.setMaxInterval(PartitionPosition.BACKOFF_MAX_MILLIS);
-        DefaultErrorHandler handler = new DefaultErrorHandler(backOff);
-        handler.setClassifications(Map.of(), true);
-        return handler;
     }
 }

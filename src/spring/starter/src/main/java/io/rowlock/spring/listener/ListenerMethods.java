@@ -1,5 +1,6 @@
 package io.rowlock.spring.listener;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
@@ -8,11 +9,15 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.MethodKafkaListenerEndpoint;
 import org.springframework.kafka.config.MultiMethodKafkaListenerEndpoint;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.support.Acknowledgment;
+import org.springframework.messaging.Message;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
@@ -57,6 +62,9 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
                 first.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED && !first.isReadOnly(),
                 "its transaction is read-only, or has a propagation other than REQUIRED");
         for (Method method : methods) {
+            require(
+                    !namesAnErrorHandler(method) && !namesAnErrorHandler(type),
+                    "its errorHandler would run inside the failed transaction; use a CommonErrorHandler");
             require(method.getReturnType() == void.class, "it returns a value; send records with OutboxTemplate");
             require(
                     !AnnotatedElementUtils.hasAnnotation(method, Async.class)
@@ -70,13 +78,29 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
     }
 
     @SuppressWarnings({"deprecation", "removal"})
-    void checkContainer(ContainerProperties container) {
+    void checkContainer(AbstractMessageListenerContainer<?, ?> listenerContainer, boolean isBatch) {
+        ContainerProperties container = listenerContainer.getContainerProperties();
+        CommonErrorHandler handler = listenerContainer.getCommonErrorHandler();
+        require(handler == null || handler.isAckAfterHandle(), "its error handler has ackAfterHandle=false");
+        require(
+                !isBatch || methods.stream().allMatch(ListenerMethods::takesABatch),
+                "its container delivers batches, but it takes no list");
         require(
                 container.getTopicPartitions() == null,
                 "it assigns partitions itself instead of subscribing to topics");
         require(
                 container.getKafkaAwareTransactionManager() == null && container.getTransactionManager() == null,
                 "its container has a transaction manager, for example because of transaction-id-prefix");
+    }
+
+    private static boolean takesABatch(Method method) {
+        return Arrays.stream(method.getParameterTypes())
+                .anyMatch(each -> Iterable.class.isAssignableFrom(each) || each == Message.class);
+    }
+
+    private static boolean namesAnErrorHandler(AnnotatedElement element) {
+        return AnnotatedElementUtils.findMergedRepeatableAnnotations(element, KafkaListener.class).stream()
+                .anyMatch(listener -> !listener.errorHandler().isEmpty());
     }
 
     private void require(boolean condition, String otherwise) {

@@ -37,6 +37,11 @@ final class PartitionPosition {
         mirrored = start;
     }
 
+    /** Whether a fetch that starts at {@code first} leaves behind fetched records that were neither processed nor recovered. */
+    boolean wouldSkip(long first) {
+        return offset() <= lastFetched && lastFetched < first;
+    }
+
     void fetched(long offset) {
         lastFetched = offset;
     }

@@ -64,6 +64,11 @@ final class PositionStore {
         }
     }
 
+    /** Fails after a statement of the transaction has failed. PostgreSQL would turn the commit into a rollback without an error. */
+    void checkNotAborted() {
+        test("SELECT true");
+    }
+
     /** False for the cluster's database, where the positions are the committed offsets. */
     boolean isApplicationDatabase() {
         return hasFunction("rowlock.stored_position");

@@ -105,7 +105,7 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
         }
     }
 
-    /** Drops the records of partitions that were assigned during the poll. */
+    /** Drops the records of partitions that were assigned during the poll, and records that follow unprocessed ones. */
     private ConsumerRecords<K, V> admit(ConsumerRecords<K, V> fetched) {
         Map<TopicPartition, List<ConsumerRecord<K, V>>> admitted = new HashMap<>();
         for (TopicPartition id : fetched.partitions()) {
@@ -113,6 +113,10 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
             PartitionPosition partition = positions.loaded(id);
             if (partition == null) {
                 consumer.seek(id, records.get(0).offset());
+            } else if (partition.wouldSkip(records.get(0).offset())) {
+                // For example, a poll between two retries of a batch has failed, and the error handler did not seek
+                // back.
+                positions.rewind(List.of(id), new IllegalStateException("The container dropped unprocessed records"));
             } else {
                 partition.fetched(records.get(records.size() - 1).offset());
                 admitted.put(id, records);

@@ -68,6 +68,17 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
+    void recordsThatAFailedErrorHandlerLeftBehindAreReadAgain() {
+        send("careless", "fails twice");
+        Wait.until("the first attempt", () -> Listeners.ATTEMPTS.containsKey("careless fails twice"));
+        send("careless", "b");
+        Wait.until("the second attempt", () -> Listeners.ATTEMPTS.getOrDefault("careless fails twice", 0) >= 2);
+        send("careless", "z");
+
+        assertBookedOnce("careless", 3, "fails twice", "b", "z");
+    }
+
+    @Test
     void handlersOfAClassAreExactlyOnce() {
         send("handlers", "a", "z");
 
@@ -76,12 +87,12 @@ class ExactlyOnceListenerTest {
 
     @Test
     void positionPassesARecordThatTheErrorHandlerHasRecovered() {
-        send("dead", "always fails", "z", "last always fails");
+        send("dead", "always fails", "hides an error", "z", "last always fails");
 
-        assertBookedOnce("dead", 3, "z");
+        assertBookedOnce("dead", 4, "z");
         assertThat(TestApplication.readUntil(broker, "dead-dlt", "dead last always fails"::equals))
                 .extracting(ConsumerRecord::value)
-                .containsExactly("dead always fails", "dead last always fails");
+                .containsExactly("dead always fails", "dead hides an error", "dead last always fails");
     }
 
     @Test
@@ -164,12 +175,8 @@ class ExactlyOnceListenerTest {
     private void awaitEmpty(String id) {
         Wait.until(
                 "group " + id + " is empty",
-                () -> admin.describeConsumerGroups(List.of(id))
-                        .all()
-                        .get()
-                        .get(id)
-                        .members()
-                        .isEmpty());
+                () -> admin.describeConsumerGroups(List.of(id)).all().get().values().stream()
+                        .allMatch(group -> group.members().isEmpty()));
     }
 
     private List<Long> position(String id) {

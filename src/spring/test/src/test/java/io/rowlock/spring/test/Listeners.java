@@ -1,10 +1,13 @@
 package io.rowlock.spring.test;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.rowlock.spring.OutboxTemplate;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaHandler;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -30,6 +33,7 @@ class Listeners {
     @KafkaListener(id = "reset", topics = "reset")
     @KafkaListener(id = "overtaken", topics = "overtaken")
     @KafkaListener(id = "dead", topics = "dead", containerFactory = "deadLetters")
+    @KafkaListener(id = "careless", topics = "careless", containerFactory = "careless")
     @KafkaListener(id = "outage", topics = "outage", containerFactory = "deadLetters")
     @Transactional
     public void one(String value) throws IOException {
@@ -65,6 +69,9 @@ class Listeners {
         outbox.send("receipts", "key", value);
         if (value.endsWith("disconnects") && attempt == 1) {
             jdbc.execute("SELECT pg_terminate_backend(pg_backend_pid())");
+        }
+        if (value.endsWith("hides an error")) {
+            assertThatThrownBy(() -> jdbc.execute("SELECT 1 / 0")).isInstanceOf(DataAccessException.class);
         }
         return !value.endsWith("always fails") && !(value.endsWith("fails twice") && attempt <= 2);
     }

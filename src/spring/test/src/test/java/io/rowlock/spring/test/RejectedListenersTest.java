@@ -19,6 +19,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.annotation.TopicPartition;
+import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.Async;
@@ -41,6 +42,7 @@ class RejectedListenersTest {
                         DataSourceTransactionManagerAutoConfiguration.class,
                         KafkaAutoConfiguration.class,
                         RowlockAutoConfiguration.class))
+                .withBean("swallow", KafkaListenerErrorHandler.class, () -> (message, failure) -> "ignored")
                 .withBean(TaskScheduler.class, ThreadPoolTaskScheduler::new)
                 .withPropertyValues(
                         "spring.kafka.bootstrap-servers=127.0.0.1:1",
@@ -52,6 +54,8 @@ class RejectedListenersTest {
 
     static Stream<Arguments> listeners() {
         return Stream.of(
+                Arguments.of(SwallowingErrors.class, "its errorHandler would run inside"),
+                Arguments.of(BatchWithoutList.class, "it takes no list"),
                 Arguments.of(Replying.class, "it returns a value"),
                 Arguments.of(NewTransaction.class, "propagation other than REQUIRED"),
                 Arguments.of(Asynchronous.class, "it is @Async"),
@@ -132,6 +136,18 @@ class RejectedListenersTest {
         @KafkaListener(groupId = "g", topics = "t")
         @Transactional
         @RetryableTopic(autoCreateTopics = "false")
+        public void on(String value) {}
+    }
+
+    static class SwallowingErrors {
+        @KafkaListener(groupId = "g", topics = "t", errorHandler = "swallow")
+        @Transactional
+        public void on(String value) {}
+    }
+
+    static class BatchWithoutList {
+        @KafkaListener(groupId = "g", topics = "t", batch = "true")
+        @Transactional
         public void on(String value) {}
     }
 

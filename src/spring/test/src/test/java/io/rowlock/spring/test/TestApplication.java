@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -23,6 +24,7 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.util.backoff.FixedBackOff;
 
 /** The application that all tests of this module share. */
@@ -45,6 +47,27 @@ class TestApplication {
         factory.setConsumerFactory(consumers);
         factory.setCommonErrorHandler(
                 new DefaultErrorHandler(new DeadLetterPublishingRecoverer(kafka), new FixedBackOff(0, 0)));
+        return factory;
+    }
+
+    /** Its error handler fails without seeking back. */
+    @Bean
+    ConcurrentKafkaListenerContainerFactory<Object, Object> careless(ConsumerFactory<Object, Object> consumers) {
+        ConcurrentKafkaListenerContainerFactory<Object, Object> factory =
+                new ConcurrentKafkaListenerContainerFactory<>();
+        factory.setConsumerFactory(consumers);
+        factory.getContainerProperties().setFixTxOffsets(true);
+        factory.getContainerProperties().setAsyncAcks(true);
+        factory.setCommonErrorHandler(new DefaultErrorHandler() {
+            @Override
+            public void handleRemaining(
+                    Exception failure,
+                    List<ConsumerRecord<?, ?>> records,
+                    Consumer<?, ?> consumer,
+                    MessageListenerContainer container) {
+                throw new IllegalStateException("The handler failed too", failure);
+            }
+        });
         return factory;
     }
 
