@@ -36,12 +36,12 @@ public class Bookkeeper {
     public void book(String transfer) throws InterruptedException {
         String[] fields = transfer.split(" ", -1);
         long amount = Long.parseLong(fields[3]);
-        jdbc.update(
-                "UPDATE public.account SET balance = balance + ? WHERE id = ?",
-                debits ? -amount : amount,
-                Integer.parseInt(fields[debits ? 1 : 2]));
+        int account = Integer.parseInt(fields[debits ? 1 : 2]);
+        jdbc.queryForObject("SELECT id FROM public.account WHERE id = ?", Integer.class, account);
         jdbc.update("INSERT INTO public.posting (transfer) VALUES (?)", transfer);
-        Thread.sleep(WORK_MILLIS);
         outbox.send(output, fields[1], transfer);
+        Thread.sleep(WORK_MILLIS);
+        // The account is locked last, so that a paused instance usually holds only its position.
+        jdbc.update("UPDATE public.account SET balance = balance + ? WHERE id = ?", debits ? -amount : amount, account);
     }
 }

@@ -95,6 +95,10 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
         return Clients.topic(cluster, stem, replicas, Map.of("min.insync.replicas", "2"));
     }
 
+    LedgerApplication application() {
+        return application;
+    }
+
     LedgerService debit() {
         return services.get(0);
     }

@@ -76,7 +76,7 @@ final class LedgerScenario {
         }
     }
 
-    /** Returns false if the instance had already sent its COMMIT, so that its transaction ended during the pause. */
+    /** Returns false if the instance had already sent its COMMIT, or if its successor could not take over. */
     private boolean tryToMakeAZombie(LedgerService service) throws SQLException {
         LedgerInstance zombie = service.instances.get(0);
         awaitMembers(service, 2);
@@ -97,22 +97,30 @@ final class LedgerScenario {
             return caught;
         });
         timeline.add(zombie.name + " paused in a transaction");
-        awaitMembers(service, 1);
+        // Kafka's Java consumer cannot rejoin its group while its listener waits for the zombie's lock on an account.
+        await(
+                "the group has lost " + zombie.name,
+                () -> hasMembers(service, 1)
+                        || (ledger.application() == LedgerApplication.SPRING && service.number(successorWaits) > 0));
+        boolean hasTakenOver = ledger.application() != LedgerApplication.SPRING || hasMembers(service, 1);
         await(
                 "the successor waits, or the transaction has ended",
                 () -> service.number(successorWaits) > 0 || service.number(isInTransaction) == 0);
-        boolean isZombie = service.number(isInTransaction) > 0;
+        boolean isZombie = hasTakenOver && service.number(isInTransaction) > 0;
         zombie.process().resume();
-        timeline.add(zombie.name + (isZombie ? " resumed as a zombie" : " resumed without a transaction"));
+        timeline.add(zombie.name + (isZombie ? " resumed as a zombie" : " resumed, but was no zombie"));
         return isZombie;
     }
 
     private void awaitMembers(LedgerService service, int count) {
-        String sql =
-                "SELECT members FROM rowlock.v_groups WHERE phase = 'Stable' AND group_id = '" + service.side + "'";
-        await(
-                "group " + service.side + " has " + count + " members",
-                () -> ledger.debit().query(sql).contains(Integer.toString(count)));
+        await("group " + service.side + " has " + count + " members", () -> hasMembers(service, count));
+    }
+
+    private boolean hasMembers(LedgerService service, int count) throws SQLException {
+        return ledger.debit()
+                .query("SELECT members FROM rowlock.v_groups WHERE phase = 'Stable' AND group_id = '" + service.side
+                        + "'")
+                .contains(Integer.toString(count));
     }
 
     private void awaitBooked(TransferSender sender) {
