@@ -52,9 +52,12 @@ class QuickstartTest {
             // Any other program, or an address, could reach a broker that does not belong to the test.
             assertThat(step.command()).matches("(printf '[^']*' \\| )?rowlock [^:|]*");
             CommandResult result = shell(server, step.command()).expectSuccess();
+            // The page also shows the notes on the standard error stream.
+            List<String> expected = new ArrayList<>(step.output());
+            expected.removeAll(result.err().lines().toList());
             assertThat(result.out().lines().map(QuickstartTest::withoutPadding))
                     .as("%s", result)
-                    .containsExactlyElementsOf(step.output());
+                    .containsExactlyElementsOf(expected);
         }
     }
 
