@@ -169,7 +169,9 @@ class KafkaToolListTest {
         CommandResult result = KafkaTool.run(tool, words);
         assertThat(result.out() + result.err()).as(result::toString).contains(expected);
         if (!verdict.equals("refused")) {
-            assertThat(result.expectSuccess().toString()).doesNotContain("Exception");
+            // A native executable also lists loggers whose class has that word in its name.
+            assertThat(result.expectSuccess().toString().replaceAll("[\\w.]+=[A-Z]+ sensitive=", ""))
+                    .doesNotContain("Exception");
         }
     }
 
