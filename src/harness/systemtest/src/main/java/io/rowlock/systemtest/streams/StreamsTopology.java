@@ -102,13 +102,8 @@ final class StreamsTopology {
     }
 
     private static void tables(StreamsBuilder builder, Map<String, String> changelog) {
-        KTable<String, String> left = table(builder, StreamsTopics.LEFT, changelog);
-        // A foreign-key join reads the record cache. If a key is put, joined and deleted between two flushes,
-        // the cache forwards nothing, and the join keeps the deleted value with any broker.
-        KTable<String, String> right = builder.table(
-                StreamsTopics.RIGHT,
-                Consumed.with(Serdes.String(), Serdes.String()),
-                store("table-" + StreamsTopics.RIGHT, changelog).withCachingDisabled());
+        KTable<String, String> left = uncachedTable(builder, StreamsTopics.LEFT, changelog);
+        KTable<String, String> right = uncachedTable(builder, StreamsTopics.RIGHT, changelog);
         left.outerJoin(right, (l, r) -> l + "+" + r, Named.as("outer"), store("joined", changelog))
                 .toStream()
                 .to(StreamsTopics.JOINED, strings());
@@ -129,6 +124,18 @@ final class StreamsTopology {
     private static KTable<String, String> table(StreamsBuilder builder, String topic, Map<String, String> changelog) {
         return builder.table(
                 topic, Consumed.with(Serdes.String(), Serdes.String()), store("table-" + topic, changelog));
+    }
+
+    /**
+     * A join of tables reads the other side's record cache. If a key is put, joined and deleted between two flushes, the cache
+     * forwards nothing, and the join keeps the deleted value with any broker.
+     */
+    private static KTable<String, String> uncachedTable(
+            StreamsBuilder builder, String topic, Map<String, String> changelog) {
+        return builder.table(
+                topic,
+                Consumed.with(Serdes.String(), Serdes.String()),
+                store("table-" + topic, changelog).withCachingDisabled());
     }
 
     private static Materialized<String, String, KeyValueStore<Bytes, byte[]>> store(
