@@ -69,7 +69,7 @@ class PartitionAckTrackerTest {
         assertThat(due()).isEqualTo(1);
     }
 
-    /** Its topic was made anew, or the application went back. */
+    /** Its topic was re-created, or the application went back. */
     @Test
     void commitsLowerOffsetsAfterARewind() {
         List<DeliveredRecord> before = deliver(1_000, 1_001);
@@ -84,7 +84,7 @@ class PartitionAckTrackerTest {
         assertThat(partition.nextLatestCommit()).isNull();
     }
 
-    /** The first record was never done, and is in process again when the topic is made anew. */
+    /** The first record was never done, and is in process again when the topic is re-created. */
     @Test
     void rewindDiscardsThePreviousOwnersAcks() {
         OffsetAndMetadata last = new OffsetAndMetadata(0, -1, AckedOffsetRanges.encode(List.of(0L), 501));

@@ -161,7 +161,7 @@ class FollowerOfCompactedLeaderTest {
         PartitionLog again = open(DIRECTORY, new LogOpenContext(true, 47, 0, (point, logStart) -> {}));
         assertThat(again.scannedBytes()).isLessThanOrEqualTo(2 * BATCH);
         assertThat(again.durability().isFullySynced())
-                .as("nothing was made anew")
+                .as("nothing was re-created")
                 .isTrue();
         assertThat(again.view().epochOf(37)).isEqualTo(1);
     }

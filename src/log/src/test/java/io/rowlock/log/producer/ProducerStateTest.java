@@ -41,7 +41,7 @@ class ProducerStateTest {
         assertThat(state.check(batch(ID, 0, 18, 1), AppendOrigin.CLIENT)).isNull();
     }
 
-    /** As after a topic was deleted and made anew, with whose sequences they go on. */
+    /** As after a topic was deleted and re-created, with whose sequences they go on. */
     @Test
     void thousandsOfUnknownProducersAreNotRejectedForEver() {
         for (int sequence = 17; sequence < 22; sequence++) {

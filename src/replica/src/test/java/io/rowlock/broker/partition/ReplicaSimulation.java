@@ -322,7 +322,7 @@ public final class ReplicaSimulation {
         }
         if (node.awaited >= 0) {
             if (random.chance(200)) {
-                // It takes too long: the connection is made anew.
+                // It takes too long: the follower reconnects.
                 node.awaited = -1;
                 node.step = null;
             }
