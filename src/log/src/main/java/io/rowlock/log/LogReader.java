@@ -193,7 +193,7 @@ public final class LogReader {
         }
 
         /** The base offset of the batch at {@code position}. */
-        private long offsetAt(int position) throws IOException {
+        long offsetAt(int position) throws IOException {
             BatchScanner scanner = scanFrom(position, RecordBatch.HEADER_BYTES);
             scanner.next();
             requireNoProblem(scanner);

@@ -1,5 +1,7 @@
 package io.rowlock.log;
 
+import io.rowlock.log.file.FileRecords;
+import io.rowlock.ports.Clock;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -11,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 public final class LogReads {
 
     private final RetryingLookup lookup;
+    private final Clock clock;
 
-    LogReads(Supplier<LogView> latest) {
+    LogReads(Supplier<LogView> latest, Clock clock) {
+        this.clock = clock;
         this.lookup = new RetryingLookup(latest);
     }
 
@@ -38,6 +42,13 @@ public final class LogReads {
             throws IOException {
         return Objects.requireNonNull(lookup.find(
                 from, each -> LogReader.read(each, offset, lastStableOffset, maxBytes, atLeastOneBatch, true)));
+    }
+
+    /** See {@link ReadAhead#after}. The caller has not released {@code current} yet. */
+    public @Nullable ReadAhead readAhead(
+            LogView from, ReadAhead.Read read, FileRecords current, @Nullable ReadAhead previous, long bytesMax)
+            throws IOException {
+        return ReadAhead.after(clock, from, read, current, previous, bytesMax);
     }
 
     /**

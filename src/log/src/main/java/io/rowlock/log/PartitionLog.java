@@ -40,7 +40,7 @@ public final class PartitionLog {
     private final LogAppender appender;
     private final SegmentRemoval removal;
     private final LogTruncation truncation;
-    private final LogReads reads = new LogReads(this::view);
+    private final LogReads reads;
     private final LogDurability durability;
     private final LogCleanup cleanup;
     private final LogProducers logProducers;
@@ -68,6 +68,7 @@ public final class PartitionLog {
         this.removal = new SegmentRemoval(disk, directory, contents, sync);
         this.truncation = new LogTruncation(
                 environment, directory, context.recoveryPoints(), contents, removal, producers, producerStore, sync);
+        this.reads = new LogReads(this::view, environment.clock());
         this.durability = new LogDurability(directory, health, contents, appender, sync, journal);
         this.cleanup = new LogCleanup(directory, health, contents, appender, removal, producers, journal);
         this.logProducers = new LogProducers(producers, contents, environment.clock());

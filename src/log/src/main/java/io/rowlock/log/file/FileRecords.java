@@ -66,6 +66,11 @@ public final class FileRecords implements TransferableRecords {
                 Objects.requireNonNull(file), (int) position, (int) position + size, BatchScanner.LOOKUP_BUFFER_BYTES);
     }
 
+    /** The position after the last batch, or -1 if the records are not in {@code segment}. */
+    public int endPositionIn(SegmentFile segment) {
+        return segment == file ? (int) position + size : -1;
+    }
+
     /** Returns the batches between two positions in the file. The result takes over the file reference. */
     public FileRecords narrow(int fromPosition, int toPosition) {
         return new FileRecords(file, fromPosition, toPosition - fromPosition);

@@ -6,6 +6,7 @@ import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.security.acl.Access;
+import io.rowlock.log.ReadAhead;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
@@ -48,6 +49,7 @@ final class CachedPartition implements PartitionListener {
     private long sentLogStart = -1;
     private boolean isPaused;
     private boolean byName;
+    private @Nullable ReadAhead readAhead;
     /** The log end offset at the last notification. Confined to the partition's owner thread. */
     private long seenEnd = -1;
 
@@ -167,6 +169,16 @@ final class CachedPartition implements PartitionListener {
         return sentHighWatermark == result.highWatermark()
                 && sentLastStable == result.lastStableOffset()
                 && sentLogStart == result.logStartOffset();
+    }
+
+    /** The reads that a reader thread has prepared for the client's next fetches. */
+    @Nullable
+    ReadAhead readAhead() {
+        return readAhead;
+    }
+
+    void setReadAhead(@Nullable ReadAhead prepared) {
+        readAhead = prepared;
     }
 
     UUID topicId() {

@@ -4,6 +4,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.ReadAhead;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.epoch.EpochEnd;
@@ -24,6 +25,9 @@ final class FetchPlan {
     /** The size of an aborted transaction in a response. It counts against the limit, like records. */
     private static final int ABORTED_TRANSACTION_BYTES = 17;
 
+    /** The limit for the reads that one plan prepares. */
+    private static final long READ_AHEAD_BYTES = 16 << 20;
+
     private final List<PartitionFetchResult> results = new ArrayList<>();
     private long bytes;
     private boolean urgent;
@@ -40,12 +44,22 @@ final class FetchPlan {
                 LogSnapshot log = view.snapshot();
                 if (log != null
                         && target.fetchOffset() < visibleEnd(view, log, limits)
-                        && !log.isHot(target.fetchOffset())) {
+                        && !log.isHot(target.fetchOffset())
+                        && !log.isPrepared(wanted(target, view, log, limits), target.readAhead())) {
                     return true;
                 }
             }
         }
         return false;
+    }
+
+    private static ReadAhead.Read wanted(
+            CachedPartition target, PartitionView view, LogSnapshot log, FetchLimits limits) {
+        return new ReadAhead.Read(
+                target.fetchOffset(),
+                visibleEnd(view, log, limits),
+                Math.min(target.maxBytes(), limits.maxBytes()),
+                limits.visibility() == FetchVisibility.COMMITTED_CONSUMER);
     }
 
     static FetchPlan of(List<CachedPartition> targets, FetchLimits limits) {
@@ -148,9 +162,12 @@ final class FetchPlan {
             return found(target, view, log, null, null, readable, ReadReplicaSelector.NONE);
         }
         try {
-            ReadResult found = limits.visibility() == FetchVisibility.COMMITTED_CONSUMER
-                    ? log.readCommitted(target.fetchOffset(), upperBound, room, taken == 0)
-                    : log.read(target.fetchOffset(), upperBound, room, taken == 0);
+            ReadResult found = log.readPrepared(wanted(target, view, log, limits), target.readAhead(), room);
+            if (found == null) {
+                found = limits.visibility() == FetchVisibility.COMMITTED_CONSUMER
+                        ? log.readCommitted(target.fetchOffset(), upperBound, room, taken == 0)
+                        : log.read(target.fetchOffset(), upperBound, room, taken == 0);
+            }
             return found instanceof FetchSlice slice
                     ? found(
                             target,
@@ -217,7 +234,38 @@ final class FetchPlan {
     FetchPlan prefetched(FetchLimits limits) {
         FetchPlan warm = new FetchPlan();
         results.forEach(result -> warm.add(prefetched(result, limits)));
+        warm.readAhead(limits);
         return warm;
+    }
+
+    /** Prepares the next fetches of a client that is catching up, so that they need no reader thread. */
+    private void readAhead(FetchLimits limits) {
+        // The thread's cost is small beside that of a larger response.
+        long bytesLeft = bytes > READ_AHEAD_BYTES / 4 ? 0 : READ_AHEAD_BYTES;
+        for (PartitionFetchResult result : results) {
+            if (bytesLeft > 0 && result.slice() != null && !result.slice().hot()) {
+                ReadAhead next = readAhead(result.target(), result.slice(), limits, bytesLeft);
+                result.target().setReadAhead(next);
+                bytesLeft -= next == null ? 0 : next.bytes();
+            }
+        }
+    }
+
+    private static @Nullable ReadAhead readAhead(
+            CachedPartition target, FetchSlice slice, FetchLimits limits, long bytesMax) {
+        Partition partition = target.partition();
+        PartitionView view = partition == null ? null : partition.view();
+        LogSnapshot log = view == null ? null : view.snapshot();
+        if (view == null || log == null) {
+            return null;
+        }
+        try {
+            return log.readAhead(wanted(target, view, log, limits), slice.records(), target.readAhead(), bytesMax);
+        } catch (IOException | RuntimeException e) {
+            // This fetch's records are readable. The fetch that needs the later ones reports the error.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read ahead in partition " + partition, e);
+            return null;
+        }
     }
 
     private static PartitionFetchResult prefetched(PartitionFetchResult result, FetchLimits limits) {

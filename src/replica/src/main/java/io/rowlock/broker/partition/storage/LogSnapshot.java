@@ -3,6 +3,7 @@ package io.rowlock.broker.partition.storage;
 import io.rowlock.log.LogReads;
 import io.rowlock.log.LogView;
 import io.rowlock.log.PartitionLog;
+import io.rowlock.log.ReadAhead;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.TimestampOffset;
 import io.rowlock.log.compaction.CleanableLog;
@@ -10,6 +11,7 @@ import io.rowlock.log.compaction.CleanableRange;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.file.FileRecords;
 import io.rowlock.log.retention.ExpiryCheck;
 import io.rowlock.log.retention.RetentionConfig;
 import java.io.IOException;
@@ -132,6 +134,22 @@ public final class LogSnapshot {
     public ReadResult readCommitted(long offset, long lastStableOffset, int maxBytes, boolean atLeastOneBatch)
             throws IOException {
         return log.reads().readCommitted(view, offset, lastStableOffset, maxBytes, atLeastOneBatch);
+    }
+
+    /** See {@link LogReads#readAhead}. */
+    public @Nullable ReadAhead readAhead(
+            ReadAhead.Read read, FileRecords current, @Nullable ReadAhead previous, long bytesMax) throws IOException {
+        return log.reads().readAhead(view, read, current, previous, bytesMax);
+    }
+
+    /** See {@link ReadAhead#serves}. */
+    public boolean isPrepared(ReadAhead.Read read, @Nullable ReadAhead ahead) {
+        return ahead != null && ahead.serves(view, read);
+    }
+
+    /** See {@link ReadAhead#take}. */
+    public ReadResult.@Nullable FetchSlice readPrepared(ReadAhead.Read read, @Nullable ReadAhead ahead, int room) {
+        return ahead == null ? null : ahead.take(view, read, room);
     }
 
     /** The first record below {@code upperBound} at or after {@code timestamp}, or null. Blocks on the disk. */
