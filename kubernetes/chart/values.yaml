@@ -34,6 +34,12 @@ storage:
   # Empty means the cluster's default class.
   className: ""
 
+# A second volume on each node for the journal, which then has its own disk throughput. Empty size means none.
+# 5Gi holds the default journal. Kubernetes rejects a change after the installation.
+journalStorage:
+  size: ""
+  className: ""
+
 # Whether the nodes run on separate machines: "preferred" or "required".
 antiAffinity: preferred
 nodeSelector: {}

@@ -26,7 +26,7 @@ valueFrom:
 {{/* The claim template of a StatefulSet, which is immutable too. Takes a "storage" value. */}}
 {{- define "rowlock.claim" -}}
 - metadata:
-    name: data
+    name: {{ .name | default "data" }}
   spec:
     accessModes:
       - ReadWriteOnce

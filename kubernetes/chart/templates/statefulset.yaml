@@ -79,6 +79,10 @@ spec:
                 name: rowlock-services
           env:
             {{- include "rowlock.environment" . | nindent 12 }}
+            {{- if .Values.journalStorage.size }}
+            - name: ROWLOCK_LOG_JOURNAL_DIR
+              value: /journal
+            {{- end }}
           ports:
             - name: client
               containerPort: 9092
@@ -128,6 +132,10 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/rowlock
+            {{- if .Values.journalStorage.size }}
+            - name: journal
+              mountPath: /journal
+            {{- end }}
             - name: tmp
               mountPath: /tmp
             {{- if .Values.security.enabled }}
@@ -162,6 +170,9 @@ spec:
         {{- end }}
   volumeClaimTemplates:
     {{- include "rowlock.claim" .Values.storage | nindent 4 }}
+    {{- if .Values.journalStorage.size }}
+    {{- include "rowlock.claim" (merge (dict "name" "journal") .Values.journalStorage) | nindent 4 }}
+    {{- end }}
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
     whenScaled: Retain

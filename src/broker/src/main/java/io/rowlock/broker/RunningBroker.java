@@ -288,7 +288,7 @@ public final class RunningBroker {
                 owners,
                 shortTimers,
                 pool("rowlock-sync", SYNC_THREADS),
-                pool("rowlock-journal", 1),
+                pool("rowlock-journal", Journal.IN_FLIGHT_MAX),
                 pool("rowlock-journal-upkeep", Journal.UPKEEP_THREADS),
                 pool("rowlock-disk", config.diskThreads()),
                 pool("rowlock-reader", Math.max(4, processors)),

@@ -32,8 +32,9 @@ final class JournalService {
 
     /** An older release would ignore the journal's entries. The feature level prevents it from starting. */
     void apply(MetadataImage before, MetadataImage now, MetadataDelta delta) {
-        if (FeatureLevels.finalizedIn(now).isEnabled(Feature.JOURNAL)) {
-            journal.enable();
+        int version = FeatureLevels.finalizedIn(now).level(Feature.JOURNAL.featureName());
+        if (version > 0) {
+            journal.enable(version);
         }
     }
 

@@ -65,6 +65,16 @@ class ChartTest {
     }
 
     @Test
+    void theJournalCanHaveItsOwnVolume() throws IOException {
+        String values = "journalStorage: {size: 2Gi, className: fast}";
+        assertThat(render(values).documents()).isNotEmpty();
+        assertThat(helm(values).expectSuccess().out())
+                .containsIgnoringWhitespaces("- name: ROWLOCK_LOG_JOURNAL_DIR value: /journal")
+                .containsIgnoringWhitespaces("- name: journal mountPath: /journal")
+                .containsIgnoringWhitespaces("name: journal spec: accessModes: - ReadWriteOnce storageClassName: fast");
+    }
+
+    @Test
     void eachNodeHasServicesThatDoNotWaitForReadiness() throws IOException {
         Manifests manifests = render("""
                 nodes: 5

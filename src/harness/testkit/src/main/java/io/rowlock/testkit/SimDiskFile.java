@@ -18,12 +18,16 @@ final class SimDiskFile implements DiskFile {
     private final int incarnation;
     private boolean closed;
 
+    /** The failed syncs of the file that precede this handle, or that it has reported. */
+    private int knownFailures;
+
     SimDiskFile(SimDisk disk, SimNode.File file, Path path, boolean writable, int incarnation) {
         this.disk = disk;
         this.file = file;
         this.path = path;
         this.writable = writable;
         this.incarnation = incarnation;
+        this.knownFailures = file.failedSyncs();
     }
 
     @Override
@@ -74,12 +78,24 @@ final class SimDiskFile implements DiskFile {
         }
     }
 
+    /** As on Linux, each open handle reports a failed write-back once. */
     @Override
     public void sync() throws IOException {
         synchronized (disk) {
             requireOpen();
         }
-        disk.sync(file, path);
+        boolean failedMeanwhile;
+        try {
+            disk.sync(file, path);
+        } finally {
+            synchronized (disk) {
+                failedMeanwhile = knownFailures != file.failedSyncs();
+                knownFailures = file.failedSyncs();
+            }
+        }
+        if (failedMeanwhile) {
+            throw new IOException("simulated failure of a sync through another handle");
+        }
     }
 
     @Override

@@ -112,6 +112,8 @@ abstract sealed class SimNode {
             this(new SimBytes(), new SimBytes());
         }
 
+        private int failedSyncs;
+
         private File(SimBytes content, SimBytes durable) {
             this.content = content;
             this.durable = durable;
@@ -167,6 +169,11 @@ abstract sealed class SimNode {
         void failSync(SimRandom random, DiskEvents events, PowerLoss how) {
             pending.lose(durable, content.size(), random, events, how.tornAnywhere());
             syncFailed = true;
+            failedSyncs++;
+        }
+
+        int failedSyncs() {
+            return failedSyncs;
         }
 
         @Override

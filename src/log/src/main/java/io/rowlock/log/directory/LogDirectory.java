@@ -17,7 +17,7 @@ import io.rowlock.log.file.PartitionMetadataFile;
 import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalConfig;
-import io.rowlock.log.journal.JournalReplay;
+import io.rowlock.log.journal.JournalDirectory;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.ports.Disk;
@@ -54,6 +54,7 @@ public final class LogDirectory implements AutoCloseable {
     private final Disk disk;
     private final Path root;
     private final Disk.DiskLock lock;
+    private final JournalDirectory journalDirectory;
     private final UUID id;
     private final CaseConflicts caseConflicts;
     private final OptionalLong cleanShutdownEpoch;
@@ -84,6 +85,7 @@ public final class LogDirectory implements AutoCloseable {
             LogEnvironment environment,
             Path root,
             Disk.DiskLock lock,
+            JournalDirectory journalDirectory,
             UUID id,
             OptionalLong cleanShutdownEpoch,
             PageCacheMarker pageCache)
@@ -92,11 +94,12 @@ public final class LogDirectory implements AutoCloseable {
         this.disk = environment.disk();
         this.root = root;
         this.lock = lock;
+        this.journalDirectory = journalDirectory;
         this.id = id;
         this.cleanShutdownEpoch = cleanShutdownEpoch;
         this.pageCache = pageCache;
         this.unsyncedAtStart = pageCache.unsynced();
-        this.journal = Journal.off(environment, root);
+        this.journal = Journal.off(environment, journalDirectory);
         this.checkpoints = LogCheckpoints.load(disk, root);
         this.spare = SpareSpace.open(disk, root);
         this.caseConflicts = new CaseConflicts(disk, root, LOCK);
@@ -114,41 +117,38 @@ public final class LogDirectory implements AutoCloseable {
      * @throws ForeignDirectoryException if it holds logs of another broker
      */
     public static LogDirectory open(LogEnvironment environment, Path root) throws IOException {
+        return open(environment, root, null);
+    }
+
+    /** @param separateJournal see {@link JournalDirectory#open} */
+    public static LogDirectory open(LogEnvironment environment, Path root, @Nullable Path separateJournal)
+            throws IOException {
         Disk disk = environment.disk();
         ForeignDirectories.requireNotForeign(disk, root);
-        createDurably(disk, root.toAbsolutePath());
+        LogFiles.createDurably(disk, root.toAbsolutePath());
         Disk.DiskLock lock = disk.tryLock(root.resolve(LOCK));
         if (lock == null) {
             throw new DirectoryLockedException(root);
         }
+        JournalDirectory journal = null;
         try {
+            journal = JournalDirectory.open(environment, root, separateJournal);
             boolean isNew = !disk.exists(root.resolve(DirectoryId.FILE));
             UUID id = DirectoryId.load(environment, root);
             OptionalLong cleanEpoch = CleanShutdownFile.read(disk, root);
             PageCacheMarker pageCache = PageCacheMarker.read(disk, root, isNew || cleanEpoch.isPresent());
             CleanShutdownFile.delete(disk, root);
-            JournalReplay.run(environment, root);
-            LogDirectory opened = new LogDirectory(environment, root, lock, id, cleanEpoch, pageCache);
+            LogDirectory opened = new LogDirectory(environment, root, lock, journal, id, cleanEpoch, pageCache);
             opened.purgeLeftovers();
             return opened;
         } catch (IOException | RuntimeException e) {
-            lock.close();
+            try (lock) {
+                if (journal != null) {
+                    journal.close();
+                }
+            }
             throw e;
         }
-    }
-
-    /** Also syncs an existing directory, because its creator may have crashed before the sync. */
-    private static void createDurably(Disk disk, Path directory) throws IOException {
-        Path parent = directory.getParent();
-        if (parent == null) {
-            return;
-        }
-        if (!disk.exists(parent)) {
-            createDurably(disk, parent);
-        }
-        disk.createDirectories(directory);
-        disk.syncDirectory(parent);
-        disk.syncDirectory(directory);
     }
 
     private void purgeLeftovers() throws IOException {
@@ -162,7 +162,7 @@ public final class LogDirectory implements AutoCloseable {
         if (!opened.isEmpty()) {
             throw new IllegalStateException("logs of " + root + " were opened before its journal was configured");
         }
-        journal = new Journal(environment, root, config, diskReserveBytes, pool);
+        journal = new Journal(environment, journalDirectory, config, diskReserveBytes, pool);
         return journal;
     }
 
@@ -479,7 +479,8 @@ public final class LogDirectory implements AutoCloseable {
     /** Closes the journal, and releases the lock. */
     @Override
     public void close() throws IOException {
-        try (lock) {
+        try (lock;
+                journalDirectory) {
             journal.close();
         }
     }

@@ -1,5 +1,7 @@
 package io.rowlock.log.file;
 
+import io.rowlock.ports.Disk;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
@@ -89,5 +91,19 @@ public final class LogFiles {
     public static Path file(Path directory, long offset, String suffix) {
         String digits = Long.toString(offset);
         return directory.resolve("0".repeat(DIGITS - digits.length()) + digits + suffix);
+    }
+
+    /** Creates a directory with its parents. Also syncs an existing one, because its creator may have crashed before the sync. */
+    public static void createDurably(Disk disk, Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent == null) {
+            return;
+        }
+        if (!disk.exists(parent)) {
+            createDurably(disk, parent);
+        }
+        disk.createDirectories(directory);
+        disk.syncDirectory(parent);
+        disk.syncDirectory(directory);
     }
 }

@@ -9,17 +9,21 @@ import java.util.zip.CRC32C;
  * Encodes the entries that one sync makes durable. {@link JournalReader} decodes them. Not thread-safe.
  *
  * <pre>
- * group:   int32 CRC32C of the rest, int32 length, int64 generation, int64 sequence, entries, padding to a whole block
+ * group:   int32 CRC32C of the rest, int32 length, int64 generation, int8 overlap, int56 sequence, entries,
+ *          padding to a whole block
  * append:  int8 1, int64 incarnation, int64 segment base offset, int32 durable position, int32 position,
  *          int32 batches length, int16 name length, partition directory name, batches
  * release: int8 2, int64 incarnation
  * </pre>
+ *
+ * <p>The overlap is the number of earlier groups that were not durable yet when this one was sealed.
  */
 final class GroupBuffer {
 
     static final int LENGTH_INDEX = 4;
     static final int GENERATION_INDEX = 8;
     static final int SEQUENCE_INDEX = 16;
+    static final int SEQUENCE_BITS = 56;
     static final int HEADER_BYTES = 24;
     static final byte APPEND = 1;
     static final byte RELEASE = 2;
@@ -80,11 +84,11 @@ final class GroupBuffer {
     }
 
     /** Completes the header, and returns the blocks to write. Call {@link #clear()} before the next entry. */
-    ByteBuffer seal(long generation, long sequence) {
+    ByteBuffer seal(long generation, long sequence, int overlap) {
         int length = buffer.position();
         buffer.putInt(LENGTH_INDEX, length)
                 .putLong(GENERATION_INDEX, generation)
-                .putLong(SEQUENCE_INDEX, sequence);
+                .putLong(SEQUENCE_INDEX, (long) overlap << SEQUENCE_BITS | sequence);
         crc.reset();
         crc.update(buffer.flip().position(LENGTH_INDEX));
         return buffer.putInt(0, (int) crc.getValue()).position(0).limit(JournalFile.roundUp(length));

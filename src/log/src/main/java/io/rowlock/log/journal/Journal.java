@@ -4,7 +4,10 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.file.SegmentFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +15,15 @@ import org.jspecify.annotations.Nullable;
  * Makes small writes to many segment files durable with one sync. Thread-safe.
  *
  * <p>A log writes to its segment file, and then copies the same bytes into the open group with {@link #append}.
- * {@link #commit()} writes and syncs that group while the next one fills. After a crash, {@link JournalReplay} repeats
- * the writes. An append never waits: if the journal rejects it, the log syncs its own file.
+ * {@link #commit()} writes and syncs that group while the next one fills. Several groups may be in flight, and their
+ * commits complete in order. After a crash, {@link JournalReplay} repeats the writes. An append never waits: if the journal rejects it, the log syncs its own file.
  *
  * <p>The journal creates its files and buffers with the first append.
  */
 public final class Journal {
+
+    /** The number of groups that may be written and synced at once. */
+    public static final int IN_FLIGHT_MAX = 4;
 
     /** The number of segments that a checkpoint syncs at once. */
     static final int CHECKPOINT_THREADS = 4;
@@ -28,18 +34,17 @@ public final class Journal {
     private static final System.Logger LOG = System.getLogger(Journal.class.getName());
 
     private final LogEnvironment environment;
-    private final Path root;
+    private final JournalDirectory directory;
     private final JournalConfig config;
     private final JournalRing ring;
     private final JournalUpkeep upkeep;
 
-    /** Held while a group is written. Take it before this object's monitor. */
-    private final Object commitLock = new Object();
-
-    /** Guarded by {@link #commitLock}. */
-    private @Nullable GroupBuffer spare;
+    /** Its holder alone may seal a group. Take it before this object's monitor. */
+    private final Object sealLock = new Object();
 
     // Guarded by this.
+    private final Deque<GroupWrite> inFlight = new ArrayDeque<>();
+    private final Deque<GroupBuffer> spares = new ArrayDeque<>();
     private @Nullable GroupBuffer open;
     private JournalCommit openCommit = new JournalCommit(1);
     private @Nullable IOException failure;
@@ -51,32 +56,49 @@ public final class Journal {
     private volatile int openBatches;
 
     private volatile boolean enabled;
+    private volatile int inFlightMax = 1;
 
     /**
-     * Creates an empty journal that accepts no appends until {@link #enable()}.
+     * Creates an empty journal that accepts no appends until {@link #enable}.
      *
-     * @param root the data directory, whose earlier journal is replayed already
+     * @param directory whose earlier journal is replayed already
      * @param diskReserveBytes the disk space that the journal must leave free
      * @param pool creates files and runs checkpoints; see {@link #UPKEEP_THREADS}
      */
-    public Journal(LogEnvironment environment, Path root, JournalConfig config, long diskReserveBytes, Executor pool) {
+    public Journal(
+            LogEnvironment environment,
+            JournalDirectory directory,
+            JournalConfig config,
+            long diskReserveBytes,
+            Executor pool) {
         this.environment = environment;
-        this.root = root;
+        this.directory = directory;
         this.config = config;
         // A file with unsynced writes is expensive to evict, so half of the handles stay available for other files.
         this.ring =
                 new JournalRing(config, Math.max(1, environment.fileHandles().max() / 2));
-        this.upkeep = new JournalUpkeep(environment, root, config, diskReserveBytes, ring, pool);
+        this.upkeep = new JournalUpkeep(environment, directory, config, diskReserveBytes, ring, pool);
     }
 
     /** Creates a journal that never accepts an append. */
-    public static Journal off(LogEnvironment environment, Path root) {
-        return new Journal(environment, root, JournalConfig.OFF, 0, Runnable::run);
+    public static Journal off(LogEnvironment environment, JournalDirectory directory) {
+        return new Journal(environment, directory, JournalConfig.OFF, 0, Runnable::run);
     }
 
-    /** Starts accepting appends, unless the config turns the journal off. */
-    public void enable() {
-        enabled = config.bytes() > 0;
+    /**
+     * Starts accepting appends, unless the config turns the journal off.
+     *
+     * @param version the format that every release that may open the data directory can replay. Version 2 adds
+     *     overlapping groups and a separate directory
+     */
+    public void enable(int version) {
+        inFlightMax = version >= 2 ? IN_FLIGHT_MAX : 1;
+        enabled = config.bytes() > 0 && version >= (directory.isSeparate() ? 2 : 1);
+    }
+
+    /** The number of commits that can make progress at once. */
+    public int inFlightMax() {
+        return inFlightMax;
     }
 
     /** Whether a write of this size belongs in the journal. */
@@ -115,7 +137,7 @@ public final class Journal {
 
     private GroupBuffer openGroup() {
         if (open == null) {
-            open = new GroupBuffer(config.groupBytes());
+            open = spares.isEmpty() ? new GroupBuffer(config.groupBytes()) : spares.pop();
         }
         return open;
     }
@@ -132,62 +154,117 @@ public final class Journal {
 
     /**
      * Writes and syncs the open group, and returns the number of its batches. Afterwards the commits of all earlier
-     * appends are done. Blocks on the disk.
+     * appends are done. Several threads may commit at once. Blocks on the disk.
      */
     public int commit() {
-        synchronized (commitLock) {
-            GroupBuffer group;
-            JournalCommit commit;
-            JournalFile file;
-            long position;
-            int batches;
-            synchronized (this) {
-                group = open;
-                if (group == null || group.isEmpty() || failure != null) {
-                    return 0;
+        GroupWrite own;
+        GroupWrite last;
+        synchronized (sealLock) {
+            own = seal();
+            last = own == null ? newestInFlight() : own;
+        }
+        if (last != null) {
+            await(last);
+        }
+        return own == null ? 0 : own.batches();
+    }
+
+    /** Assigns the open group its position, and opens the next one. Null if it is empty. May wait for earlier groups. */
+    @Nullable
+    GroupWrite seal() {
+        synchronized (sealLock) {
+            GroupWrite sealed = null;
+            while (sealed == null) {
+                GroupWrite oldest;
+                synchronized (this) {
+                    GroupBuffer group = open;
+                    if (group == null || group.isEmpty() || failure != null) {
+                        return null;
+                    }
+                    boolean sameFile = ring.continuesCurrent(group.size());
+                    // Only groups of one file overlap. Otherwise a crash could leave the newer file as the only one
+                    // with groups, and a replay could not tell that the older one lacks some.
+                    oldest = inFlight.size() < (sameFile ? inFlightMax : 1) ? null : inFlight.peek();
+                    if (oldest == null) {
+                        sealed = seal(group, sameFile ? Objects.requireNonNull(ring.current()) : ring.nextFile());
+                    }
                 }
-                commit = openCommit;
-                batches = openBatches;
-                file = ring.fileFor(group.size());
-                position = file.reserve(group.size(), commit.sequence());
-                open = spare;
-                openCommit = new JournalCommit(commit.sequence() + 1);
-                setOpenBatches(0);
+                if (oldest != null) {
+                    await(oldest);
+                }
             }
-            if (position == JournalFile.BLOCK_BYTES) {
+            if (sealed.isFirstInFile()) {
                 upkeep.startIfDue();
             }
-            commit.complete(write(file, position, group, commit.sequence()));
-            group.clear();
-            spare = group;
-            return batches;
+            return sealed;
         }
     }
 
-    private @Nullable IOException write(JournalFile file, long position, GroupBuffer group, long sequence) {
-        try {
-            file.write(position, group.seal(file.generation(), sequence));
-            return null;
-        } catch (IOException | RuntimeException | Error e) {
-            IOException failed = new IOException("cannot sync the journal file " + file.path() + ": " + e, e);
+    private GroupWrite seal(GroupBuffer group, JournalFile file) {
+        GroupWrite sealed = new GroupWrite(file, group, openCommit, inFlight.size(), openBatches);
+        inFlight.add(sealed);
+        open = spares.poll();
+        openCommit = new JournalCommit(openCommit.sequence() + 1);
+        setOpenBatches(0);
+        return sealed;
+    }
+
+    private synchronized @Nullable GroupWrite newestInFlight() {
+        return inFlight.peekLast();
+    }
+
+    /** Returns when the group's commit is done, and with it all earlier ones. */
+    private void await(GroupWrite write) {
+        for (GroupWrite next = write; next != null && !write.commit().isDone(); next = confirmFinished()) {
+            next.finish();
+        }
+    }
+
+    /** Completes the commits of finished groups in order. Returns the oldest unfinished group, if there is one. */
+    @Nullable
+    GroupWrite confirmFinished() {
+        IOException failed = null;
+        GroupWrite oldest;
+        synchronized (this) {
+            for (oldest = inFlight.peek(); oldest != null && oldest.isFinished(); oldest = inFlight.peek()) {
+                inFlight.remove();
+                if (failure == null && oldest.failure() != null) {
+                    rejectFurtherEntries(oldest.failure());
+                }
+                // A replay stops at a failed group, so the groups behind it fail too.
+                oldest.commit().complete(failure);
+                oldest.group().clear();
+                spares.push(oldest.group());
+                failed = inFlight.isEmpty() ? failure : null;
+            }
+            if (failed != null) {
+                ring.closeCurrentIfSpare(false);
+            }
+        }
+        if (failed != null) {
             LOG.log(
                     System.Logger.Level.ERROR,
                     "The journal is off until the next start: {0}. Partitions with unconfirmed records in it go offline,"
                             + " and the others sync their segment files. Check the disk, then restart the node.",
                     failed.getMessage());
-            rejectFurtherEntries(failed);
             upkeep.requestCheckpoint(true);
-            return failed;
+        }
+        return oldest;
+    }
+
+    /** The caller holds {@link #sealLock}. */
+    private void awaitInFlight() {
+        GroupWrite newest = newestInFlight();
+        if (newest != null) {
+            await(newest);
         }
     }
 
-    /** The caller holds {@link #commitLock}. */
     private synchronized void rejectFurtherEntries(IOException reason) {
         if (failure == null) {
             failure = reason;
             openCommit.complete(reason);
             setOpenBatches(0);
-            ring.closeCurrentIfSpare(false);
         }
     }
 
@@ -200,17 +277,22 @@ public final class Journal {
             return;
         }
         segment.sync();
-        synchronized (commitLock) {
-            JournalCommit commit;
+        JournalCommit commit;
+        GroupWrite write;
+        // A group has room for only one release, so it is sealed before the next.
+        synchronized (sealLock) {
             synchronized (this) {
                 commit = openCommit;
                 if (failure == null) {
                     openGroup().putRelease(segment);
                 }
             }
-            commit();
-            commit.requireSuccess();
+            write = seal();
         }
+        if (write != null) {
+            await(write);
+        }
+        commit.requireSuccess();
         ring.remove(segment);
         segment.releaseFile();
     }
@@ -242,9 +324,10 @@ public final class Journal {
         ring.retainFile(segment);
     }
 
-    /** Starts a checkpoint of all entries so far, which is cheap right after the logs were synced. Waits for a running commit. */
+    /** Starts a checkpoint of all entries so far, which is cheap right after the logs were synced. Waits for running commits. */
     public void checkpointSoon() {
-        synchronized (commitLock) {
+        synchronized (sealLock) {
+            awaitInFlight();
             ring.closeCurrentIfSpare(true);
         }
         upkeep.requestCheckpoint(false);
@@ -278,6 +361,7 @@ public final class Journal {
         for (JournalFile file : closeFiles()) {
             environment.disk().deleteIfExists(file.path());
         }
+        directory.onEmptied();
     }
 
     /** Stops the journal and closes its files. Its entries stay for the next start. */
@@ -299,8 +383,10 @@ public final class Journal {
 
     private void stop() {
         upkeep.stop();
-        synchronized (commitLock) {
-            rejectFurtherEntries(new IOException("the journal in " + root + " is closed"));
+        synchronized (sealLock) {
+            awaitInFlight();
+            rejectFurtherEntries(new IOException("the journal in " + directory.path() + " is closed"));
+            ring.closeCurrentIfSpare(false);
         }
     }
 }

@@ -29,7 +29,7 @@ public record JournalConfig(long bytes, long appendBytesMax) {
         return bytes / fileBytes();
     }
 
-    /** The capacity of each of the 2 buffers. */
+    /** The capacity of each group's buffer. */
     int groupBytes() {
         return wholeBlocks(Math.min(GROUP_BYTES_MAX, fileBytes() / 2));
     }

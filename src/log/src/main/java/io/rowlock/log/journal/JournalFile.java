@@ -6,6 +6,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /**
  * One preallocated file of the journal. Its first block holds its generation, and groups follow at block boundaries. A
@@ -17,21 +19,29 @@ import java.nio.file.Path;
 final class JournalFile implements Closeable {
 
     static final int BLOCK_BYTES = Disk.DIRECT_BLOCK_BYTES;
-    static final String DIRECTORY = "journal";
     static final String SUFFIX = ".journal";
 
     /** The generation of a file that holds nothing. */
     static final long NO_GENERATION = 0;
 
+    private static final System.Logger LOG = System.getLogger(JournalFile.class.getName());
+
+    private final Disk disk;
     private final Path path;
     private final DiskFile file;
+
+    /** The handles that no group uses. Guarded by this. */
+    private final Deque<DiskFile> idle = new ArrayDeque<>(1);
+
     private long generation;
     private long end;
     private long lastSequence;
 
     JournalFile(Disk disk, Path path) throws IOException {
+        this.disk = disk;
         this.path = path;
         this.file = disk.openForDirectWrites(path);
+        idle.add(file);
     }
 
     /** Returns zeroed memory that suits direct writes. */
@@ -52,7 +62,8 @@ final class JournalFile implements Closeable {
 
     /** Durably empties the file. Empty older files first, because a newer one may hold the release of their entries. */
     void reset(long newGeneration) throws IOException {
-        write(0, allocate(BLOCK_BYTES).putLong(0, newGeneration));
+        file.write(0, allocate(BLOCK_BYTES).putLong(0, newGeneration));
+        file.sync();
         generation = newGeneration;
         end = BLOCK_BYTES;
     }
@@ -64,10 +75,41 @@ final class JournalFile implements Closeable {
         return end - bytes;
     }
 
-    /** Writes whole blocks durably. */
-    void write(long position, ByteBuffer blocks) throws IOException {
-        file.write(position, blocks);
-        file.sync();
+    /**
+     * Returns a handle for one group's write and sync. Linux reports a failed write-back once for each handle. If two
+     * groups shared one, the first sync could receive the error of the other group, whose own sync would then succeed.
+     */
+    synchronized DiskFile borrowHandle() throws InterruptedException {
+        if (idle.isEmpty()) {
+            try {
+                return disk.openForDirectWrites(path);
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Cannot open " + path + " again. Waiting for a running write", e);
+            }
+        }
+        while (idle.isEmpty()) {
+            wait();
+        }
+        return idle.pop();
+    }
+
+    synchronized void returnHandle(DiskFile handle) {
+        idle.push(handle);
+        notifyAll();
+    }
+
+    /** Closes the handles that overlapping groups opened. No write may be running. */
+    synchronized void closeExtraHandles() {
+        for (DiskFile handle : idle) {
+            if (handle != file) {
+                try {
+                    handle.close();
+                } catch (IOException e) {
+                    LOG.log(System.Logger.Level.WARNING, "Cannot close a handle of " + path, e);
+                }
+            }
+        }
+        idle.removeIf(handle -> handle != file);
     }
 
     Path path() {
@@ -89,6 +131,7 @@ final class JournalFile implements Closeable {
 
     @Override
     public void close() throws IOException {
+        closeExtraHandles();
         file.close();
     }
 }

@@ -54,11 +54,16 @@ public final class JournalReader {
     /**
      * Verifies the journal of the data directory {@code root}, which may have none.
      *
-     * @throws CorruptLogException if a group other than the last one is missing or damaged
+     * @throws CorruptLogException if a group is missing or damaged, although a later one shows that it was durable
      */
     public static JournalReader open(Disk disk, Path root) throws IOException {
+        return in(disk, JournalDirectory.lastUsed(disk, root, null));
+    }
+
+    /** Like {@link #open}, for the journal's own directory. */
+    static JournalReader in(Disk disk, Path directory) throws IOException {
         JournalReader reader = new JournalReader(disk);
-        for (Path path : list(disk, root)) {
+        for (Path path : list(disk, directory)) {
             reader.files.add(reader.readHead(path));
         }
         reader.files.sort(Comparator.comparingLong(FileHead::firstSequence).thenComparing(FileHead::path));
@@ -66,8 +71,7 @@ public final class JournalReader {
         return reader;
     }
 
-    private static List<Path> list(Disk disk, Path root) throws IOException {
-        Path directory = root.resolve(JournalFile.DIRECTORY);
+    static List<Path> list(Disk disk, Path directory) throws IOException {
         List<String> names = disk.exists(directory) ? disk.list(directory) : List.of();
         return names.stream()
                 .filter(name -> name.endsWith(JournalFile.SUFFIX))
@@ -80,7 +84,7 @@ public final class JournalReader {
         long generation = content.limit() < Long.BYTES ? JournalFile.NO_GENERATION : content.getLong(0);
         long first = 0;
         if (generation != JournalFile.NO_GENERATION && hasGeneration(JournalFile.BLOCK_BYTES, generation)) {
-            // The header of a torn group may have any sequence. That group is the newest.
+            // The header of a torn group may have any sequence. Its file is the newest.
             load(path, JournalFile.BLOCK_BYTES + (long) lengthAt(JournalFile.BLOCK_BYTES));
             first = isGroup(JournalFile.BLOCK_BYTES, generation) ? sequenceAt(JournalFile.BLOCK_BYTES) : Long.MAX_VALUE;
         }
@@ -114,10 +118,9 @@ public final class JournalReader {
         int end = JournalFile.BLOCK_BYTES;
         for (int at = end; at < content.limit(); at = Math.max(end, at + JournalFile.BLOCK_BYTES)) {
             if (isGroup(at, file.generation())) {
-                // Groups are synced one by one, so a crash can only damage the last.
                 if (at != end || (expected != 0 && sequenceAt(at) != expected)) {
-                    throw new CorruptLogException(
-                            file.path(), end, "the journal lacks entries that were synced before later ones");
+                    requireUnconfirmedGap(file, end, at);
+                    continue;
                 }
                 expected = sequenceAt(at) + 1;
                 end = at + JournalFile.roundUp(lengthAt(at));
@@ -126,6 +129,21 @@ public final class JournalReader {
                         file,
                         visitor);
             }
+        }
+    }
+
+    /**
+     * Throws unless the group {@code at} was sealed before the missing group was durable. A crash then tore the missing
+     * one, and neither it nor any later group was confirmed.
+     */
+    private void requireUnconfirmedGap(FileHead file, int gap, int at) throws CorruptLogException {
+        long firstUnconfirmed = sequenceAt(at) - content.get(at + GroupBuffer.SEQUENCE_INDEX);
+        if (expected == 0) {
+            expected = firstUnconfirmed;
+        }
+        if (firstUnconfirmed > expected || sequenceAt(at) <= expected) {
+            throw new CorruptLogException(
+                    file.path(), gap, "the journal lacks entries that were synced before later ones");
         }
     }
 
@@ -181,7 +199,7 @@ public final class JournalReader {
     }
 
     private long sequenceAt(int at) {
-        return content.getLong(at + GroupBuffer.SEQUENCE_INDEX);
+        return content.getLong(at + GroupBuffer.SEQUENCE_INDEX) & ((1L << GroupBuffer.SEQUENCE_BITS) - 1);
     }
 
     /** Reads in pieces, because the JDK caches a direct buffer of the size of the largest read. */

@@ -15,7 +15,7 @@ import java.util.Map;
  * Repeats the journaled writes of a process that crashed, syncs the segment files, and removes the journal. It runs
  * before any log is recovered, and a crash during a replay only repeats it.
  */
-public final class JournalReplay {
+final class JournalReplay {
 
     private static final System.Logger LOG = System.getLogger(JournalReplay.class.getName());
 
@@ -57,10 +57,10 @@ public final class JournalReplay {
         this.root = root;
     }
 
-    /** Replays the journal of the locked data directory {@code root}, if it has one. After an exception the journal stays. */
-    public static void run(LogEnvironment environment, Path root) throws IOException {
+    /** Replays the journal in {@code directory} into the locked data directory {@code root}. After an exception the journal stays. */
+    static void run(LogEnvironment environment, Path root, Path directory) throws IOException {
         Disk disk = environment.disk();
-        JournalReader reader = JournalReader.open(disk, root);
+        JournalReader reader = JournalReader.in(disk, directory);
         new JournalReplay(environment, root).replay(reader);
         // A file that only seems empty comes first: the last process may have died before it synced the file's reset.
         for (Path path : reader.files()) {

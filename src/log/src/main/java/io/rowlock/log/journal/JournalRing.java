@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the journal's files, and the segments that have entries in them. A file is free, then current, then full, and
- * a checkpoint frees it again. Thread-safe, and does no I/O.
+ * a checkpoint frees it again. Thread-safe, and never waits for the disk.
  */
 final class JournalRing {
 
@@ -51,15 +51,21 @@ final class JournalRing {
         return current != null && current.end() + bytes <= config.fileBytes();
     }
 
-    /** Returns the file for the next group. Without a free file, releases make the current one grow. */
-    synchronized JournalFile fileFor(int groupBytes) {
-        JournalFile file = current;
-        if (file == null || (!fitsCurrent(groupBytes) && !free.isEmpty())) {
-            closeCurrent();
-            file = free.remove();
-            current = file;
-        }
+    /** Whether the next group belongs in the current file. Without a free file, releases make the current one grow. */
+    synchronized boolean continuesCurrent(int groupBytes) {
+        return current != null && (fitsCurrent(groupBytes) || free.isEmpty());
+    }
+
+    /** Makes a free file the current one, and returns it. No write may be running. */
+    synchronized JournalFile nextFile() {
+        closeCurrent();
+        JournalFile file = free.remove();
+        current = file;
         return file;
+    }
+
+    synchronized @Nullable JournalFile current() {
+        return current;
     }
 
     /** Lets the next checkpoint cover the current file, unless later groups need it. No write may be running. */
@@ -71,6 +77,7 @@ final class JournalRing {
 
     private void closeCurrent() {
         if (current != null) {
+            current.closeExtraHandles();
             full.add(current);
             current = null;
         }

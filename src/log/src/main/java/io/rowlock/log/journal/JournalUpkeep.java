@@ -22,15 +22,14 @@ final class JournalUpkeep {
 
     private static final System.Logger LOG = System.getLogger(JournalUpkeep.class.getName());
 
-    /** The journal grows only while this many times its size is free above the disk reserve. */
+    /** In the data directory, the journal grows only while this many times its size is free above the disk reserve. */
     private static final int FREE_SPACE_FACTOR = 8;
 
     private static final int ZEROS_BYTES = 256 << 10;
 
     private final LogEnvironment environment;
     private final Disk disk;
-    private final Path root;
-    private final Path directory;
+    private final JournalDirectory directory;
     private final JournalConfig config;
     private final long diskReserveBytes;
     private final JournalRing ring;
@@ -55,15 +54,14 @@ final class JournalUpkeep {
 
     JournalUpkeep(
             LogEnvironment environment,
-            Path root,
+            JournalDirectory directory,
             JournalConfig config,
             long diskReserveBytes,
             JournalRing ring,
             Executor pool) {
         this.environment = environment;
         this.disk = environment.disk();
-        this.root = root;
-        this.directory = root.resolve(JournalFile.DIRECTORY);
+        this.directory = directory;
         this.config = config;
         this.diskReserveBytes = diskReserveBytes;
         this.ring = ring;
@@ -130,17 +128,15 @@ final class JournalUpkeep {
     private void grow() {
         boolean grown = false;
         try {
-            // A single file could never be recycled.
-            long size = Math.max(2L, ring.fileCount() + 1L) * config.fileBytes();
-            if (disk.usableBytes(root) - diskReserveBytes >= FREE_SPACE_FACTOR * size) {
-                ring.addFree(create(directory.resolve(ring.fileCount() + JournalFile.SUFFIX)));
+            if (directory.usableBytes() >= spaceToGrow()) {
+                ring.addFree(create(directory.path().resolve(ring.fileCount() + JournalFile.SUFFIX)));
                 grown = true;
             }
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Cannot add a file to the journal in {0}: {1}. Appends that do not fit are synced in their segment files.",
-                    directory,
+                    directory.path(),
                     e.getMessage());
         }
         synchronized (this) {
@@ -150,17 +146,22 @@ final class JournalUpkeep {
         }
     }
 
+    private long spaceToGrow() {
+        // A single file could never be recycled.
+        long size = Math.max(2L, ring.fileCount() + 1L) * config.fileBytes();
+        return directory.isSeparate() ? 2L * config.fileBytes() : diskReserveBytes + FREE_SPACE_FACTOR * size;
+    }
+
     private JournalFile create(Path path) throws IOException {
         ByteBuffer source = zeros == null ? JournalFile.allocate(Math.min(ZEROS_BYTES, config.fileBytes())) : zeros;
         zeros = source;
-        disk.createDirectories(directory);
+        directory.prepare();
         disk.deleteIfExists(path);
         JournalFile file = new JournalFile(disk, path);
         try {
             file.preallocate(config.fileBytes(), source);
             file.reset(newGeneration());
-            disk.syncDirectory(directory);
-            disk.syncDirectory(root);
+            disk.syncDirectory(directory.path());
             return file;
         } catch (IOException e) {
             file.close();
@@ -229,7 +230,7 @@ final class JournalUpkeep {
                             System.Logger.Level.ERROR,
                             "Cannot free space in the journal in {0}: {1}. It retains its records, and appends that do not fit"
                                     + " are synced in their segment files. Check the disk, then restart the node.",
-                            directory,
+                            directory.path(),
                             result.getMessage());
                 }
                 checkpointFailed = result != null;

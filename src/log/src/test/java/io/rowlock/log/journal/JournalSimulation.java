@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class JournalSimulation {
 
     private static final Path ROOT = Path.of("/data");
+    private static final Path SEPARATE = Path.of("/journal");
     private static final int STEPS = 400;
 
     /** The state of a log that the history expects, and its sync in flight. */
@@ -62,9 +63,11 @@ final class JournalSimulation {
     private final boolean failingDisk;
     private final DiskFaults faults;
     private final int openFiles;
+    private final boolean overlapping;
     private final List<Replica> replicas = List.of(new Replica(0), new Replica(1), new Replica(2));
     private final Map<String, Long> events = new TreeMap<>();
     private @Nullable JournaledNode node;
+    private boolean crashDue;
 
     JournalSimulation(long seed) {
         random = new SimRandom(seed);
@@ -72,6 +75,7 @@ final class JournalSimulation {
         failingDisk = random.chance(400);
         faults = failingDisk ? new DiskFaults(1, 8) : DiskFaults.NONE;
         openFiles = random.chance(200) ? 2 : 100;
+        overlapping = random.chance(600);
     }
 
     /** Returns how often each kind of event happened. */
@@ -100,8 +104,14 @@ final class JournalSimulation {
     private void step() throws IOException {
         int choice = random.nextInt(1000);
         List<Runnable> upkeep = node().upkeep;
-        if (choice < 200) {
-            node().journal.commit();
+        if (crashDue) {
+            crash();
+        } else if (choice < 200) {
+            if (overlapping && choice < 190) {
+                advanceGroups();
+            } else {
+                node().journal.commit();
+            }
             for (Replica replica : replicas) {
                 change(replica, log -> log.durability().confirmJournaled());
             }
@@ -118,6 +128,42 @@ final class JournalSimulation {
         } else {
             stepOf(replicas.get(random.nextInt(replicas.size())));
         }
+    }
+
+    /** Seals a group, and runs steps of the groups in flight in a random order, as their threads would. */
+    private void advanceGroups() {
+        List<GroupWrite> writes = node().writes;
+        GroupWrite sealed = node().journal.seal();
+        writes.removeIf(GroupWrite::isFinished);
+        if (sealed != null) {
+            count("overlapping groups", writes.isEmpty() ? 0 : 1);
+            writes.add(sealed);
+        }
+        if (writes.size() > 1 && random.chance(300)) {
+            overtake(writes.get(0), writes.get(writes.size() - 1));
+        }
+        for (int steps = random.nextInt(3); steps > 0 && !writes.isEmpty(); steps--) {
+            GroupWrite write = writes.get(random.nextInt(writes.size()));
+            if (failingDisk && random.chance(10)) {
+                disk.setFaults(new DiskFaults(0, 1000));
+            }
+            write.step();
+            disk.setFaults(faults);
+        }
+        node().journal.confirmFinished();
+    }
+
+    /** The newest group ends first. On a failing disk, one of the two syncs fails. A crash follows soon. */
+    private void overtake(GroupWrite oldest, GroupWrite newest) {
+        if (failingDisk) {
+            oldest.step();
+            disk.setFaults(new DiskFaults(0, 1000));
+            (random.chance(500) ? oldest : newest).finish();
+            disk.setFaults(faults);
+            oldest.finish();
+        }
+        newest.finish();
+        crashDue = random.chance(500);
     }
 
     /** Checkpoints make few syncs, so these fail more often. */
@@ -172,7 +218,7 @@ final class JournalSimulation {
     private void requireExplained(IOException failure) throws IOException {
         // Throws if the journal reported a crash of the machine as a failure.
         disk.exists(ROOT);
-        if (!failingDisk || failure instanceof CorruptLogException) {
+        if (!failingDisk || failure instanceof CorruptLogException || failure instanceof JournalDirectoryException) {
             throw failure;
         }
     }
@@ -271,9 +317,14 @@ final class JournalSimulation {
     }
 
     private void crash() throws IOException {
+        crashDue = false;
         JournalStats stats = node().journal.stats();
         count("journaled bytes", stats.appendedBytes());
         count("journal checkpoints", stats.checkpoints());
+        List<GroupWrite> writes = node().writes;
+        if (writes.size() > 1 && !writes.get(0).isFinished() && writes.get(1).isFinished()) {
+            count("crashes before an earlier group", 1);
+        }
         restartMachineOrProcess();
         count("replayed bytes", JournalReader.open(disk, ROOT).pendingBytes());
         start();
@@ -293,7 +344,10 @@ final class JournalSimulation {
                 if (!failingDisk && random.chance(200)) {
                     disk.crashAtOperation(1 + random.nextInt(80));
                 }
-                node = new JournaledNode(disk, ROOT, random.split(), openFiles);
+                // The journal's directory may change at any start.
+                boolean separate = random.chance(300);
+                count("starts with a separate directory", separate ? 1 : 0);
+                node = new JournaledNode(disk, ROOT, separate ? SEPARATE : null, random.split(), openFiles);
                 for (Replica replica : replicas) {
                     recover(replica);
                 }

@@ -30,17 +30,20 @@ class JournalSimulationTest {
     private static final int ALL_SEEDS = 4_000;
 
     /** The minimum count of each event per 100 histories, so that the run proves something. */
-    private static final Map<String, Integer> PER_HUNDRED_AT_LEAST = Map.of(
-            "journaled bytes", 1_000_000,
-            "replayed bytes", 100_000,
-            "journal checkpoints", 100,
-            "journaled appends during a file sync", 500,
-            "truncations", 100,
-            "deletions", 50,
-            "segment deletions", 10,
-            "replicas offline", 10,
-            "crashes inside an operation", 20,
-            "crashes during a start", 10);
+    private static final Map<String, Integer> PER_HUNDRED_AT_LEAST = Map.ofEntries(
+            Map.entry("journaled bytes", 1_000_000),
+            Map.entry("replayed bytes", 100_000),
+            Map.entry("journal checkpoints", 100),
+            Map.entry("journaled appends during a file sync", 500),
+            Map.entry("truncations", 100),
+            Map.entry("deletions", 50),
+            Map.entry("segment deletions", 10),
+            Map.entry("replicas offline", 10),
+            Map.entry("crashes inside an operation", 20),
+            Map.entry("crashes during a start", 10),
+            Map.entry("overlapping groups", 200),
+            Map.entry("crashes before an earlier group", 5),
+            Map.entry("starts with a separate directory", 50));
 
     private final QuietLog quiet = new QuietLog("io.rowlock.log");
 
@@ -93,9 +96,39 @@ class JournalSimulationTest {
                         "recycle()"),
                 defect(
                         "a failed journal sync is retried",
+                        "journal.GroupWrite",
+                        "handle.sync();",
+                        "try { handle.sync(); } catch (IOException e) { handle.sync(); }"),
+                defect(
+                        "a group is confirmed before an earlier one",
+                        "journal.GroupWrite",
+                        "finished = true;",
+                        "finished = true; commit.complete(failure);"),
+                defect(
+                        "a group behind a failed one is confirmed",
+                        "journal.Journal",
+                        "oldest.commit().complete(failure);",
+                        "oldest.commit().complete(oldest.failure());"),
+                defect(
+                        "overlapping groups share a handle",
                         "journal.JournalFile",
-                        "file.sync();",
-                        "try { file.sync(); } catch (IOException e) { file.sync(); }"));
+                        "return disk.openForDirectWrites(path);",
+                        "return disk.exists(path) ? file : null;"),
+                defect(
+                        "a group does not record its overlap",
+                        "journal.Journal",
+                        "openCommit, inFlight.size(),",
+                        "openCommit, 0,"),
+                defect(
+                        "groups behind a torn one are replayed",
+                        "journal.JournalReader",
+                        "requireUnconfirmedGap(file, end, at);\n                    continue;",
+                        ""),
+                defect(
+                        "a separate journal is not recorded in the data directory",
+                        "journal.JournalDirectory",
+                        "disk.replace(root.resolve(LINK), link);",
+                        ""));
     }
 
     private static Arguments defect(String name, String className, String from, String to) {

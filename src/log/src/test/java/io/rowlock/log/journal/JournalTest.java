@@ -22,6 +22,7 @@ import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -245,6 +246,71 @@ class JournalTest {
 
         assertThat(check()).singleElement().asString().contains("lacks entries");
         assertThatThrownBy(this::start).isInstanceOf(CorruptLogException.class);
+    }
+
+    /** Appends a record, and seals its group. */
+    private GroupWrite seal(PartitionLog log) throws IOException {
+        node.append(log, 100);
+        return Objects.requireNonNull(node.journal.seal());
+    }
+
+    @Test
+    void aGroupIsNotConfirmedOrReplayedBeforeAnEarlierOne() throws IOException {
+        PartitionLog first = warmLog(0);
+        PartitionLog second = warmLog(1);
+        node.journal.checkpointSoon();
+        node.runUpkeep();
+        appendAndCommit(first);
+        long confirmedBytes = pendingBytes();
+        seal(first);
+
+        seal(second).finish();
+        node.journal.confirmFinished();
+        second.durability().confirmJournaled();
+
+        assertThat(second.durability().durableEndOffset()).isEqualTo(2);
+        disk.losePower();
+        assertThat(pendingBytes()).isEqualTo(confirmedBytes);
+    }
+
+    @Test
+    void damageIsFoundBehindOverlappingGroups() throws IOException {
+        PartitionLog log = warmLog(0);
+        appendAndCommit(log);
+        GroupWrite second = seal(log);
+        seal(log).finish();
+        second.finish();
+        disk.losePower();
+
+        disk.flipBit(FIRST_FILE, JournalFile.BLOCK_BYTES + 100, 0);
+
+        assertThatThrownBy(this::start).hasMessageContaining("lacks entries");
+    }
+
+    @Test
+    void theFirstGroupOfAFileWaitsForAllEarlierOnes() throws IOException {
+        PartitionLog log = warmLog(0);
+        GroupWrite previous = seal(log);
+        node.runUpkeep();
+        GroupWrite next = seal(log);
+        while (!next.isFirstInFile()) {
+            assertThat(previous.commit().isDone()).isFalse();
+            previous = next;
+            next = seal(log);
+        }
+
+        assertThat(previous.commit().isDone()).isTrue();
+    }
+
+    @Test
+    void groupsDoNotOverlapInVersion1() throws IOException {
+        PartitionLog log = warmLog(0);
+        node.journal.enable(1);
+        GroupWrite first = seal(log);
+
+        seal(log);
+
+        assertThat(first.commit().isDone()).isTrue();
     }
 
     @Test

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** One process on a data directory with a small journal. The journal's background tasks run when the test says so. */
 final class JournaledNode {
@@ -35,14 +36,23 @@ final class JournaledNode {
     final LogDirectory directory;
     final Journal journal;
     final List<Runnable> upkeep = new ArrayList<>();
+
+    /** The groups that the test has sealed, and not finished yet. */
+    final List<GroupWrite> writes = new ArrayList<>();
+
     private final SimRandom random;
 
     JournaledNode(Disk disk, Path root, SimRandom random, int openFiles) throws IOException {
+        this(disk, root, null, random, openFiles);
+    }
+
+    JournaledNode(Disk disk, Path root, @Nullable Path journalDirectory, SimRandom random, int openFiles)
+            throws IOException {
         this.random = random;
         environment = new LogEnvironment(disk, new SimClock(), random, new FileHandleCache(openFiles));
-        directory = LogDirectory.open(environment, root);
+        directory = LogDirectory.open(environment, root, journalDirectory);
         journal = directory.configureJournal(CONFIG, 0, upkeep::add);
-        journal.enable();
+        journal.enable(2);
     }
 
     static TopicPartition partition(int index) {

@@ -9,6 +9,7 @@ import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.log.directory.ForeignDirectories;
 import io.rowlock.log.directory.ForeignDirectoryException;
 import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.log.journal.JournalDirectoryException;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -25,13 +26,15 @@ final class DirectoryStep implements Step {
 
     private final LogEnvironment environment;
     private final Path path;
+    private final @Nullable Path journalPath;
     private final int nodeId;
     private long lockedAtNanos;
     private @Nullable LogDirectory directory;
     private @Nullable LastSeenMetadataFile seen;
     private @Nullable BrokerEpochFile epoch;
 
-    DirectoryStep(LogEnvironment environment, Path path, int nodeId) {
+    DirectoryStep(LogEnvironment environment, Path path, @Nullable Path journalPath, int nodeId) {
+        this.journalPath = journalPath;
         this.nodeId = nodeId;
         this.environment = environment;
         this.path = path.toAbsolutePath().normalize();
@@ -66,12 +69,12 @@ final class DirectoryStep implements Step {
     public void start() {
         try {
             requireOwn();
-            directory = LogDirectory.open(environment, path);
+            directory = LogDirectory.open(environment, path, journalPath);
             lockedAtNanos = environment.clock().monotonicNanos();
             Ballast.adjust(environment.disk(), path);
             seen = LastSeenMetadataFile.open(environment.disk(), path);
             epoch = BrokerEpochFile.open(environment.disk(), path);
-        } catch (ForeignDirectoryException e) {
+        } catch (ForeignDirectoryException | JournalDirectoryException e) {
             throw new StartupException(ExitCode.DATA_DIRECTORY, String.valueOf(e.getMessage()), e);
         } catch (DirectoryLockedException e) {
             throw failure(

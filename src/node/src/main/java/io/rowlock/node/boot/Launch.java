@@ -44,7 +44,8 @@ record Launch(
                 new SystemRandom(),
                 new FileHandleCache(settings.openFiles()));
         StartupSteps steps = new StartupSteps(clock);
-        DirectoryStep directory = new DirectoryStep(environment, settings.dataDir(), settings.nodeId());
+        DirectoryStep directory =
+                new DirectoryStep(environment, settings.dataDir(), settings.journalDir(), settings.nodeId());
         steps.start(directory);
         settings.checkDiskSize(
                 environment.disk().totalBytes(directory.directory().root()));

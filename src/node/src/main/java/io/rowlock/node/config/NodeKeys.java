@@ -15,6 +15,7 @@ import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.http.HttpSettings;
 import io.rowlock.ports.settings.InvalidConfigException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,7 +51,7 @@ public final class NodeKeys {
             "rowlock.data-dir",
             "data",
             TEXT,
-            "The directory for all of the node's data. A relative path starts at the working directory.");
+            "The directory for the node's data. A relative path starts at the working directory.");
     static final NodeKey<String> RACK = new NodeKey<>(
             "rowlock.rack",
             "",
@@ -166,7 +167,7 @@ public final class NodeKeys {
                     + " M, G or T. Below it, the node rejects produce requests.");
     static final NodeKey<Long> JOURNAL_SIZE = new NodeKey<>(
             "rowlock.log.journal-size",
-            "1G",
+            "4G",
             bytes(size -> size == 0 || size >= 1 << 20, "at least 1M, or 0 for no journal"),
             "The size up to which the journal grows, at least 1M. The journal makes small appends to all"
                     + " partitions durable with one sync. With 0, each partition syncs its own file.");
@@ -176,6 +177,12 @@ public final class NodeKeys {
             bytes(size -> size <= 1 << 20, "at most 1M"),
             "The largest write to a partition that goes to the journal, up to 1M. A larger one is"
                     + " synced in its segment file, and so is not written twice.");
+    static final NodeKey<Path> JOURNAL_DIR = new NodeKey<>(
+            "rowlock.log.journal-dir",
+            "",
+            ValueParser::absoluteDirectory,
+            "The absolute path of a directory on a separate volume for the journal. After a crash, the node does not start"
+                    + " without it. By default the journal is in the data directory.");
     static final NodeKey<Integer> OPEN_FILES = new NodeKey<>(
             "rowlock.log.open-files",
             "",
@@ -270,6 +277,7 @@ public final class NodeKeys {
             DISK_RESERVE,
             JOURNAL_SIZE,
             JOURNAL_THRESHOLD,
+            JOURNAL_DIR,
             OPEN_FILES,
             DATABASE_URL,
             DATABASE_USERNAME,

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param openFiles how many files of segments may be open at once, 16 or more
  * @param diskReserveBytes the disk space that records must leave free
  * @param journal the limits of the journal
+ * @param journalDir absolute; null if the journal is in the data directory
  * @param broker Kafka's settings
  * @param administrator the first administrator, if one is configured
  * @param outboxSources the applications' databases, in order of their names
@@ -49,6 +50,7 @@ public record NodeSettings(
         int openFiles,
         long diskReserveBytes,
         JournalConfig journal,
+        @Nullable Path journalDir,
         BrokerSettings broker,
         @Nullable InitialUser administrator,
         List<SourceSettings> outboxSources,
@@ -105,6 +107,7 @@ public record NodeSettings(
                 NodeKeys.OPEN_FILES.find(config).orElseGet(() -> openFilesWithin(SystemLimits.openFilesMax())),
                 NodeKeys.DISK_RESERVE.read(config),
                 new JournalConfig(NodeKeys.JOURNAL_SIZE.read(config), NodeKeys.JOURNAL_THRESHOLD.read(config)),
+                NodeKeys.JOURNAL_DIR.find(config).orElse(null),
                 broker,
                 administrator,
                 OutboxSources.read(config),

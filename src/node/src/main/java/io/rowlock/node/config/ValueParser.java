@@ -4,6 +4,8 @@ import io.rowlock.node.config.NodeKey.Parser;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.store.database.DatabaseUrl;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
@@ -133,6 +135,19 @@ public final class ValueParser {
             throw invalid(key, rack, "a name such as eu-west-1a, without stray quotes, $(...) or control characters");
         }
         return rack;
+    }
+
+    static Path absoluteDirectory(String key, String value) {
+        String expected = "the absolute path of a directory, such as /mnt/journal";
+        try {
+            Path path = Path.of(value.strip());
+            if (path.isAbsolute() && value.strip().chars().noneMatch(Character::isISOControl)) {
+                return path.normalize();
+            }
+        } catch (InvalidPathException e) {
+            throw invalid(key, value, expected + " (" + e.getReason() + ")");
+        }
+        throw invalid(key, value, expected);
     }
 
     static String databaseUrl(String key, String url) {

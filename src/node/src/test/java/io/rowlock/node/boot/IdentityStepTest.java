@@ -75,7 +75,7 @@ class IdentityStepTest {
     }
 
     private void startDirectory() {
-        new DirectoryStep(new LogEnvironment(disk, clock, new SimRandom(1)), DATA, 2).start();
+        new DirectoryStep(new LogEnvironment(disk, clock, new SimRandom(1)), DATA, null, 2).start();
     }
 
     @Test

@@ -164,7 +164,7 @@ public final class SimulatedPartitions {
         disk.useClock(clock);
         LogDirectory opened = LogDirectory.open(new LogEnvironment(disk, clock, random), ROOT);
         Journal journal = opened.configureJournal(journalConfig, diskReserveBytes, Runnable::run);
-        journal.enable();
+        journal.enable(2);
         JournalCommitter committer =
                 new JournalCommitter(journal, task -> journalThread.execute(task), clock, scheduler, nanos -> {});
         PartitionLogManager logs = new PartitionLogManager(

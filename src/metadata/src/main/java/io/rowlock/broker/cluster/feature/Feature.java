@@ -12,8 +12,11 @@ public enum Feature {
     /** Level 1 allows the outbox relay, and {@code rowlock.consume} in the cluster's database. */
     OUTBOX("rowlock.outbox.version", 1),
 
-    /** Level 1 lets nodes confirm records through their journal, which release d81aebf would not replay. */
-    JOURNAL("rowlock.journal.version", 1),
+    /**
+     * Level 1 lets nodes confirm records through their journal, which release d81aebf would not replay. Level 2 allows
+     * overlapping commits and a separate journal directory, which release 80f7a89e would not replay.
+     */
+    JOURNAL("rowlock.journal.version", 2),
 
     /** Level 1 allows more than 64 coordinator slots. */
     SLOTS("rowlock.slot.version", 1),

@@ -391,12 +391,19 @@ class NodeConfigReaderTest {
 
     @Test
     void theJournalIsOnByDefaultAndCanBeTurnedOff() {
-        assertThat(read("rowlock.node-id", "1").journal()).isEqualTo(new JournalConfig(1 << 30, 256 << 10));
+        assertThat(read("rowlock.node-id", "1").journal()).isEqualTo(new JournalConfig(4L << 30, 256 << 10));
+        assertThat(read("rowlock.log.journal-dir", "/mnt/journal/ ").journalDir())
+                .hasToString("/mnt/journal");
         assertThat(read("rowlock.log.journal-size", "0").journal().bytes()).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"rowlock.log.journal-size, 1023K, at least 1M", "rowlock.log.journal-threshold, 1025K, at most 1M"})
+    @CsvSource({
+        "rowlock.log.journal-size, 1023K, at least 1M",
+        "rowlock.log.journal-threshold, 1025K, at most 1M",
+        "rowlock.log.journal-dir, journal, the absolute path",
+        "rowlock.log.journal-dir, ~/journal, the absolute path"
+    })
     void aJournalLimitOutOfRangeIsRejected(String key, String value, String advice) {
         assertThatThrownBy(() -> read(key, value))
                 .isInstanceOf(InvalidConfigException.class)

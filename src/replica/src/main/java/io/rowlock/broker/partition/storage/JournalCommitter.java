@@ -10,8 +10,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
 
 /**
- * Decides when the journal commits. One commit runs at a time, and the next one covers all appends made meanwhile.
- * {@link GroupCommitDelay} may hold it back for more. Thread-safe, never blocks.
+ * Decides when the journal commits. A commit covers all appends made since the last one began, and
+ * {@link GroupCommitDelay} may hold it back for more. Commits overlap only while they are slow. Thread-safe, never blocks.
  */
 public final class JournalCommitter {
 
@@ -28,8 +28,14 @@ public final class JournalCommitter {
     /** A group of this size is never delayed. Its bytes cost about as much as its sync, and the disk would be idle. */
     static final int LARGE_GROUP_BYTES = 64 << 10;
 
+    /** Commits overlap if even the fastest take this long. A faster disk is limited by its throughput, not by its syncs. */
+    static final long SLOW_COMMIT_NANOS = 1_500_000;
+
+    /** A fast commit is forgotten over about this many slower ones. */
+    private static final int FASTEST_MEMORY = 32;
+
     private final Journal journal;
-    private final Executor thread;
+    private final Executor threads;
     private final Clock clock;
     private final Scheduler shortTimers;
     private final LongConsumer commitNanos;
@@ -39,23 +45,24 @@ public final class JournalCommitter {
     // Guarded by this.
     private final GroupCommitDelay delay = new GroupCommitDelay();
     private boolean requested;
-    private boolean running;
+    private int running;
+    private long fastestNanos;
     private boolean timerSet;
 
     /**
-     * @param thread runs the blocking commits and nothing else
+     * @param threads runs up to {@link Journal#IN_FLIGHT_MAX} blocking commits, and nothing else
      * @param commitNanos receives the duration of each commit
      */
     public JournalCommitter(
-            Journal journal, Executor thread, Clock clock, Scheduler shortTimers, LongConsumer commitNanos) {
+            Journal journal, Executor threads, Clock clock, Scheduler shortTimers, LongConsumer commitNanos) {
         this.journal = journal;
-        this.thread = thread;
+        this.threads = threads;
         this.clock = clock;
         this.shortTimers = shortTimers;
         this.commitNanos = commitNanos;
     }
 
-    /** Runs {@code listener} after each commit, on the journal's thread. It must not block. */
+    /** Runs {@code listener} after each commit, on a thread of the journal. It must not block. */
     public void subscribe(Runnable listener) {
         listeners.add(listener);
     }
@@ -65,7 +72,7 @@ public final class JournalCommitter {
         boolean start;
         synchronized (this) {
             requested = true;
-            start = !running && beginIfDue();
+            start = beginIfDue();
         }
         if (start) {
             startCommit();
@@ -74,9 +81,23 @@ public final class JournalCommitter {
 
     /** Returns whether the caller must commit now. Otherwise a later request or the timer does. */
     private synchronized boolean beginIfDue() {
-        running = requested && !shouldDelay();
-        requested &= !running;
-        return running;
+        if (!requested || (running == 0 ? shouldDelay() : !shouldOverlap())) {
+            return false;
+        }
+        requested = false;
+        running++;
+        return true;
+    }
+
+    private synchronized boolean endAndBeginIfDue() {
+        running--;
+        return beginIfDue();
+    }
+
+    private boolean shouldOverlap() {
+        return running < journal.inFlightMax()
+                && fastestNanos >= SLOW_COMMIT_NANOS
+                && journal.openBytes() >= LARGE_GROUP_BYTES;
     }
 
     private boolean shouldDelay() {
@@ -96,7 +117,7 @@ public final class JournalCommitter {
         boolean start;
         synchronized (this) {
             timerSet = false;
-            start = !running && beginIfDue();
+            start = beginIfDue();
         }
         if (start) {
             startCommit();
@@ -106,12 +127,12 @@ public final class JournalCommitter {
     /** The pool starts its thread on demand, and throws an OutOfMemoryError if the operating system has none left. */
     private void startCommit() {
         try {
-            thread.execute(commitTask);
+            threads.execute(commitTask);
         } catch (OutOfMemoryError e) {
             shortTimers.schedule(START_RETRY_DELAY, this::startCommit);
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "Cannot start the journal's thread, retrying. Check the limits on processes and memory.",
+                    "Cannot start a thread of the journal, retrying. Check the limits on processes and memory.",
                     e);
         }
     }
@@ -124,10 +145,11 @@ public final class JournalCommitter {
                 long end = clock.monotonicNanos();
                 commitNanos.accept(end - begin);
                 synchronized (this) {
+                    fastestNanos = Math.min(end - begin, fastestNanos + (end - begin) / FASTEST_MEMORY);
                     delay.onSynced(batches, journal.openBatches(), Math.max(COMMIT_NANOS_MIN, end - begin), end);
                 }
             }
             listeners.forEach(Runnable::run);
-        } while (beginIfDue());
+        } while (endAndBeginIfDue());
     }
 }

@@ -103,12 +103,43 @@ class JournalCommitterTest {
         appendToAll();
         sim.sync();
 
-        int recordBytesMin = 8;
-        Append large = sim.append(partitions.get(0), ALL, batch(JournalCommitter.LARGE_GROUP_BYTES / recordBytesMin));
+        Append large = appendLargeGroup(0);
 
         assertThat(sim.syncs).hasSize(1);
         sim.sync();
         assertThat(error(large)).isEqualTo(ErrorCode.NONE);
+    }
+
+    private Append appendLargeGroup(int partition) {
+        int recordBytesMin = 8;
+        return sim.append(partitions.get(partition), ALL, batch(JournalCommitter.LARGE_GROUP_BYTES / recordBytesMin));
+    }
+
+    @Test
+    void commitsDoNotOverlapOnAFastDisk() {
+        sim.append(partitions.get(0), ALL);
+        appendLargeGroup(1);
+
+        assertThat(sim.syncs).hasSize(1);
+        sim.syncAll();
+    }
+
+    @Test
+    void commitsOfLargeGroupsOverlapOnASlowDisk() {
+        sim.disk.stallUpTo(Duration.ofMillis(500), sim.clock);
+        sim.disk.setFaults(DiskFaults.NONE.withStalls(1000));
+        for (int i = 0; i < 3; i++) {
+            appendLargeGroup(i);
+            sim.syncAll();
+        }
+        sim.disk.setFaults(DiskFaults.NONE);
+
+        List<Append> appends = List.of(appendLargeGroup(0), sim.append(partitions.get(1), ALL));
+
+        assertThat(sim.syncs).hasSize(2);
+        sim.syncs.remove().run();
+        sim.syncAll();
+        assertThat(appends).extracting(JournalCommitterTest::error).containsOnly(ErrorCode.NONE);
     }
 
     @Test
