@@ -31,6 +31,8 @@ public final class Journal {
     /** The threads that checkpoints and the creation of files can use. */
     public static final int UPKEEP_THREADS = CHECKPOINT_THREADS + 1;
 
+    private static final int IDLE_CHECKPOINT_DIVISOR = 16;
+
     private static final System.Logger LOG = System.getLogger(Journal.class.getName());
 
     private final LogEnvironment environment;
@@ -330,6 +332,16 @@ public final class Journal {
             awaitInFlight();
             ring.closeCurrentIfSpare(true);
         }
+        upkeep.requestCheckpoint(false);
+    }
+
+    /** Whether so much is used that {@link #checkpointFullFiles()} is worth its syncs when the disk is idle. */
+    public boolean isWorthAnIdleCheckpoint() {
+        return ring.usedBytes() > Math.max(config.fileBytes(), config.bytes() / IDLE_CHECKPOINT_DIVISOR);
+    }
+
+    /** Starts a checkpoint of the full files. Does not block. */
+    public void checkpointFullFiles() {
         upkeep.requestCheckpoint(false);
     }
 

@@ -34,6 +34,9 @@ public final class JournalCommitter {
     /** A fast commit is forgotten over about this many slower ones. */
     private static final int FASTEST_MEMORY = 32;
 
+    /** After a burst, a checkpoint starts when nothing was committed for this long. */
+    static final Duration IDLE_TIME = Duration.ofMillis(500);
+
     private final Journal journal;
     private final Executor threads;
     private final Clock clock;
@@ -48,6 +51,8 @@ public final class JournalCommitter {
     private int running;
     private long fastestNanos;
     private boolean timerSet;
+    private boolean idleTimerSet;
+    private long lastCommitNanos;
 
     /**
      * @param threads runs up to {@link Journal#IN_FLIGHT_MAX} blocking commits, and nothing else
@@ -137,6 +142,25 @@ public final class JournalCommitter {
         }
     }
 
+    private synchronized void watchForIdleness() {
+        if (!idleTimerSet && journal.isWorthAnIdleCheckpoint()) {
+            idleTimerSet = true;
+            shortTimers.schedule(IDLE_TIME, this::checkpointIfIdle);
+        }
+    }
+
+    /** The next burst then finds free files, and need not compete with a checkpoint or with the creation of files. */
+    private void checkpointIfIdle() {
+        synchronized (this) {
+            idleTimerSet = false;
+            if (clock.monotonicNanos() - lastCommitNanos < IDLE_TIME.toNanos()) {
+                watchForIdleness();
+                return;
+            }
+        }
+        journal.checkpointFullFiles();
+    }
+
     private void commitWhileDue() {
         do {
             long begin = clock.monotonicNanos();
@@ -146,6 +170,8 @@ public final class JournalCommitter {
                 commitNanos.accept(end - begin);
                 synchronized (this) {
                     fastestNanos = Math.min(end - begin, fastestNanos + (end - begin) / FASTEST_MEMORY);
+                    lastCommitNanos = end;
+                    watchForIdleness();
                     delay.onSynced(batches, journal.openBatches(), Math.max(COMMIT_NANOS_MIN, end - begin), end);
                 }
             }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.SimulatedPartitions;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
+import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.DiskFaults;
@@ -140,6 +141,25 @@ class JournalCommitterTest {
         sim.syncs.remove().run();
         sim.syncAll();
         assertThat(appends).extracting(JournalCommitterTest::error).containsOnly(ErrorCode.NONE);
+    }
+
+    @Test
+    void aCheckpointStartsWhenABurstHasEnded() {
+        Journal journal = sim.directory().journal();
+        while (!journal.isWorthAnIdleCheckpoint()) {
+            appendLargeGroup(0);
+            sim.syncAll();
+        }
+        for (int i = 0; i < 4; i++) {
+            sim.pass(JournalCommitter.IDLE_TIME.dividedBy(2));
+            sim.append(partitions.get(0), ALL);
+            sim.syncAll();
+        }
+        assertThat(journal.stats().checkpoints()).isZero();
+
+        sim.pass(JournalCommitter.IDLE_TIME.multipliedBy(2));
+
+        assertThat(journal.stats().checkpoints()).isOne();
     }
 
     @Test
