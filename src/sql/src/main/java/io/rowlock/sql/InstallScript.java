@@ -16,8 +16,15 @@ import java.util.stream.Collectors;
  * part is never edited, because it has also run as a migration: add a part instead.
  */
 public final class InstallScript {
-    private static final List<String> PARTS =
-            List.of("schema", "outbox-1", "position-rules-1", "position-1", "outbox-2", "position-rules-2", "outbox-3");
+    private static final List<String> PARTS = List.of(
+            "schema",
+            "outbox-1",
+            "position-rules-1",
+            "position-1",
+            "outbox-2",
+            "position-rules-2",
+            "outbox-3",
+            "outbox-4");
 
     /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
     private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;

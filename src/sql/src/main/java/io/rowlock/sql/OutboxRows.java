@@ -39,23 +39,27 @@ final class OutboxRows {
         return select(rows, "true");
     }
 
-    /** OFFSET 0 makes PostgreSQL compute each measure once. */
+    /**
+     * OFFSET 0 makes PostgreSQL compute each measure once. The innermost ORDER BY costs nothing for rows with an ordinality, and saves
+     * a sort for the window. A sum of bigints would compute with decimals.
+     */
     private static String select(String rows, String condition) {
         return String.format(Locale.ROOT, """
             SELECT id, lane, millis, pg_catalog.left(role_name, 1000), pg_catalog.left(topic, 250), partition,
                 CASE WHEN loaded THEN key END, CASE WHEN loaded THEN value END,
                 CASE WHEN loaded THEN header_keys END, CASE WHEN loaded THEN header_values END,
-                least(greatest(size, bytes), %2$d)::integer, loaded, bytes, headers, malformed
+                least(greatest(size, bytes), %2$d)::integer,
+                CASE WHEN NOT loaded THEN bytes END, CASE WHEN NOT loaded THEN headers END, CASE WHEN NOT loaded THEN malformed END
             FROM (
                 SELECT *, valid AND memory_before < ?::bigint AS loaded
                 FROM (
-                    SELECT *, coalesce(sum(%5$d + least(greatest(size, bytes), %2$d) + CASE WHEN valid THEN %5$d * headers ELSE 0 END)
+                    SELECT *, coalesce(sum((%5$d + least(greatest(size, bytes), %2$d) + CASE WHEN valid THEN %5$d * headers ELSE 0 END)::integer)
                         OVER (ORDER BY n ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING), 0) AS memory_before
                     FROM (
                         SELECT *, NOT malformed AND bytes <= %2$d AND headers <= %3$d AS valid
                         FROM (
                             SELECT o.*,
-                                CASE WHEN isfinite(created_at) THEN floor(extract(epoch FROM created_at) * 1000.0)::bigint END AS millis,
+                                CASE WHEN isfinite(created_at) THEN floor(round(date_part('epoch', created_at) * 1e6::float8) / 1e3::float8)::bigint END AS millis,
                                 coalesce(cardinality(header_keys), 0)::bigint AS headers,
                                 coalesce(octet_length(key), 0)::bigint + coalesce(octet_length(value), 0)
                                     + CASE WHEN cardinality(header_keys) <= %3$d AND cardinality(header_values) <= %3$d THEN (
@@ -65,7 +69,7 @@ final class OutboxRows {
                                     WHEN coalesce(cardinality(header_keys), 0) <> coalesce(cardinality(header_values), 0)
                                         OR array_ndims(header_keys) > 1 OR array_ndims(header_values) > 1 THEN true
                                     ELSE array_position(header_keys, NULL) IS NOT NULL END AS malformed
-                            FROM (%1$s) AS o OFFSET 0) AS measured) AS checked) AS counted) AS decided
+                            FROM (%1$s) AS o ORDER BY n OFFSET 0) AS measured) AS checked) AS counted) AS decided
             WHERE %4$s ORDER BY n""", rows, BYTES_MAX, HEADERS_MAX, condition, OutboxRow.OBJECT_BYTES);
     }
 
@@ -83,7 +87,7 @@ final class OutboxRows {
                 row.getBytes(8),
                 headers(row.getArray(9), row.getArray(10)),
                 row.getInt(11),
-                row.getBoolean(12) ? null : defect(row.getLong(13), row.getLong(14), row.getBoolean(15)));
+                row.getObject(12) == null ? null : defect(row.getLong(12), row.getLong(13), row.getBoolean(14)));
     }
 
     private static OutboxRow.Defect defect(long bytes, long headers, boolean malformed) {

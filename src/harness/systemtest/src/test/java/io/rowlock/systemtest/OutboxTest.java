@@ -25,6 +25,7 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -175,6 +176,81 @@ class OutboxTest {
         assertThat(calls)
                 .allSatisfy(call -> assertThatThrownBy(() -> OutboxDatabase.run(reader, call))
                         .hasMessageStartingWith("42501"));
+    }
+
+    @Test
+    void manyRecordsKeepTheirOrderAmongOtherCalls() throws SQLException {
+        broker.createTopic("many", 2);
+        shop.run(
+                "BEGIN",
+                "SELECT rowlock.produce_many('many', NULL::text[], ARRAY['rolled back'])",
+                "ROLLBACK",
+                "BEGIN",
+                "SELECT rowlock.produce('many', 'a', '1', NULL, 1)",
+                "SELECT rowlock.produce_many('many', ARRAY['é', NULL], ARRAY[NULL, '2'], NULL, '{1,1}')",
+                "SELECT rowlock.produce_many('many', '[5:6]={b,c}'::bytea[], '{3,4}'::text[], '{NULL,NULL}', '{1,0}')",
+                "SELECT rowlock.produce_many('many', '{d,e}'::text[], '{5,6}'::bytea[], ARRAY[NULL, '{\"h\": \"x\"}'::jsonb], '{1,1}')",
+                "SELECT rowlock.produce_many('many', NULL::bytea[], '{7}'::bytea[], NULL, '{1}')",
+                "SELECT rowlock.produce_many('many', array_agg(''::text), array_agg(''::text)) WHERE false",
+                "COMMIT");
+
+        assertThat(records("many", 2).stream().sorted(Comparator.comparingInt(ConsumerRecord::partition)))
+                .map(each -> each.partition() + ":" + text(each.key()) + "=" + text(each.value())
+                        + Stream.of(each.headers().toArray())
+                                .map(header -> header.key() + text(header.value()))
+                                .toList())
+                .containsExactly(
+                        "0:c=4[]",
+                        "1:a=1[]",
+                        "1:é=NULL[]",
+                        "1:NULL=2[]",
+                        "1:b=3[]",
+                        "1:d=5[]",
+                        "1:e=6[hx]",
+                        "1:NULL=7[]");
+    }
+
+    @Test
+    void aCallForManyRecordsStoresTheRowsOfSingleCalls() throws SQLException {
+        OutboxDatabase database = OutboxDatabase.create(postgres.access(), "bulk");
+        String records =
+                " FROM (VALUES ('k', 'é', 3), (NULL, repeat('v', 1048508), NULL), ('', NULL, 0)) AS r (k, v, p)";
+        database.run(
+                "SELECT rowlock.produce('t', k, v, NULL, p)" + records,
+                "SELECT rowlock.produce_many('t', array_agg(k), array_agg(v), NULL, array_agg(p))" + records,
+                "SELECT rowlock.produce_many('largest', NULL::text[], ARRAY[repeat('v', 1048516)])");
+
+        List<String> rows = database.query("""
+                SELECT (size, partition, lane, role_name, key, md5(value), header_keys, header_values)::text
+                FROM rowlock.outbox WHERE topic = 't' ORDER BY id""");
+        assertThat(rows.subList(3, rows.size())).isEqualTo(rows.subList(0, 3));
+        assertThat(database.query("SELECT rowlock.produce_many('t', NULL::text[], ARRAY['a', 'b'])"))
+                .containsExactly("{8,9}");
+        for (String limit : List.of("max_record_bytes = 99", "max_batch_bytes = 169")) {
+            assertThatThrownBy(() -> database.run(
+                            "SET rowlock." + limit,
+                            "SELECT rowlock.produce_many('t', ARRAY['k', 'k'], ARRAY['v', repeat('v', 100)])"))
+                    .hasMessageStartingWith("54000");
+        }
+        assertThat(database.query("SELECT count(*) FROM rowlock.outbox")).containsExactly("9");
+    }
+
+    @Test
+    void anUpgradeGrantsProduceManyOnceToTheRolesThatMayProduce() throws SQLException {
+        PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), "older");
+        OutboxDatabase.run(owner, InstallScript.text().replace(InstallScript.part("outbox-4"), ""));
+        OutboxDatabase database = OutboxDatabase.withApplication(postgres.access(), owner, "older_app");
+        String call = "SELECT rowlock.produce_many('t', ARRAY['k'], ARRAY['v'])";
+
+        OutboxDatabase.run(owner, InstallScript.text());
+        database.run(call);
+        OutboxDatabase.run(
+                owner,
+                "REVOKE EXECUTE ON FUNCTION rowlock.produce_many(text, bytea[], bytea[], jsonb[], integer[]) FROM older_app",
+                InstallScript.text());
+
+        assertThatThrownBy(() -> database.run(call)).hasMessageStartingWith("42501");
+        assertThat(database.query("SELECT role_name FROM rowlock.outbox")).containsExactly("older_app");
     }
 
     @Test
@@ -475,6 +551,16 @@ class OutboxTest {
             rowlock.produce('t', 'k', repeat('v', 1048576));                   54000
             rowlock.produce('t', NULL, repeat('v', 1048517));                  54000
             rowlock.produce('t', 'k', 'v', jsonb_object_agg(i, '')) FROM generate_series(0, 100000) AS i; 54000
+            rowlock.produce_many(NULL, ARRAY['k'], ARRAY['v']);                22023
+            rowlock.produce_many('a b', ARRAY['k'], ARRAY['v']);               22023
+            rowlock.produce_many('t', ARRAY['k', 'l'], ARRAY['v']);            22023
+            rowlock.produce_many('t', ARRAY['k'], NULL::text[]);               22023
+            rowlock.produce_many('t', ARRAY['k'], ARRAY[['v']]);               22023
+            rowlock.produce_many('t', ARRAY['k'], ARRAY['v'], NULL, '{{0}}');  22023
+            rowlock.produce_many('t', ARRAY['k'], ARRAY['v'], NULL, '{-1}');   22023
+            rowlock.produce_many('t', ARRAY['k'], ARRAY['v'], '{1}');          22023
+            rowlock.produce_many('t', NULL::text[], ARRAY['v', repeat('v', 1048517)]); 54000
+            rowlock.produce_many('t', NULL::text[], array_fill('v'::bytea, '{100001}')); 54000
             count(*) FROM rowlock.outbox;                                      42501
             count(*) FROM rowlock.v_outbox_parked;                             42501
             rowlock.retry_parked(1);                                           42501
@@ -495,6 +581,10 @@ class OutboxTest {
         assertThatThrownBy(() -> OutboxDatabase.run(
                         new PostgresAccess(shop.owner().url(), "guest", "guest"),
                         "SELECT rowlock.consume_or_raise('g', 't', 0, 0)"))
+                .hasMessageStartingWith("42501");
+        assertThatThrownBy(() -> OutboxDatabase.run(
+                        new PostgresAccess(shop.owner().url(), "guest", "guest"),
+                        "SELECT rowlock.produce_many('t', ARRAY['k'], ARRAY['v'])"))
                 .hasMessageStartingWith("42501");
     }
 }

@@ -82,7 +82,8 @@ public final class SchemaMigration {
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .dataSource(dataSource)
-                .placeholders(Stream.of("outbox-1", "outbox-2", "outbox-3", "position-rules-1", "position-rules-2")
+                .placeholders(Stream.of(
+                                "outbox-1", "outbox-2", "outbox-3", "outbox-4", "position-rules-1", "position-rules-2")
                         .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);

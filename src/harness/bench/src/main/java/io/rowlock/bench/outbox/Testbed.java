@@ -94,7 +94,8 @@ final class Testbed implements AutoCloseable {
                 shop,
                 "rowlock.outbox",
                 "SELECT " + produce("?"),
-                "SELECT count(" + produce("i") + ") FROM generate_series(?, ?) AS i",
+                "SELECT cardinality(rowlock.produce_many('%s', array_agg(%s), array_agg(%s))) FROM generate_series(?, ?) AS i"
+                        .formatted(Pipeline.TOPIC, Pipeline.key("i"), Pipeline.value("i")),
                 node.bootstrap(),
                 List.of("shop", "cluster"),
                 List.of(node.pid()));

@@ -1,0 +1,2 @@
+-- SchemaMigration inserts outbox-4.sql of rowlock-sql, which applications' databases get too.
+${outbox-4}
