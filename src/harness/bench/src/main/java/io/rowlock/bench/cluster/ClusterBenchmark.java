@@ -239,6 +239,7 @@ public final class ClusterBenchmark {
                 .map(at -> at - killedAt)
                 .sorted()
                 .toList();
+        onAllRacks(Command.CHECK_LEADERS, ids);
         print(
                 "%s that led %,d partitions. New leaders on the first node after %,d ms, on half after %,d ms, on all after %,d ms. %s",
                 title,

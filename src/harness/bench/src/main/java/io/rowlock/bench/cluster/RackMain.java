@@ -31,6 +31,8 @@ public final class RackMain {
         AWAIT_PARTITIONS,
         /** Waits until each broker has new leaders in place of the given nodes. Returns the wall-clock time for each broker. */
         AWAIT_LEADERS,
+        /** Fails if a partition has no leader, or one of the given nodes. This scan would delay brokers that still await their leaders. */
+        CHECK_LEADERS,
         /** Restarts the given broker. Returns the milliseconds until it has stopped, serves again, and is in all its ISRs. */
         RESTART
     }
@@ -77,6 +79,7 @@ public final class RackMain {
             case AWAIT_LOGS -> awaitLogs();
             case AWAIT_PARTITIONS -> awaitPartitions(numbers.get(0));
             case AWAIT_LEADERS -> awaitLeaders(numbers);
+            case CHECK_LEADERS -> checkLeaders(numbers);
             case RESTART -> restart(numbers.get(0));
         };
     }
@@ -111,25 +114,27 @@ public final class RackMain {
         return List.of();
     }
 
-    /** One transaction fences a node and elects its successors. The images are scanned last, so that this delays no broker. */
+    /** One transaction fences a node and elects its successors. */
     private List<Long> awaitLeaders(List<Integer> failed) {
         await(
                 "all brokers see the fencing",
                 () -> brokers.values().stream()
                         .allMatch(broker -> failed.stream().allMatch(id -> broker.leftAtMillis(id) != null)));
         return brokers.values().stream()
-                .map(broker -> {
-                    if (partitions(broker.wholeImage())
-                            .anyMatch(each ->
-                                    each.leader() == PartitionInfo.NO_LEADER || failed.contains(each.leader()))) {
-                        throw new IllegalStateException("A partition has no live leader after the loss of " + failed);
-                    }
-                    return failed.stream()
-                            .mapToLong(id -> Objects.requireNonNull(broker.leftAtMillis(id)))
-                            .max()
-                            .orElseThrow();
-                })
+                .map(broker -> failed.stream()
+                        .mapToLong(id -> Objects.requireNonNull(broker.leftAtMillis(id)))
+                        .max()
+                        .orElseThrow())
                 .toList();
+    }
+
+    private List<Long> checkLeaders(List<Integer> failed) {
+        if (brokers.values().stream()
+                .flatMap(broker -> partitions(broker.wholeImage()))
+                .anyMatch(each -> each.leader() == PartitionInfo.NO_LEADER || failed.contains(each.leader()))) {
+            throw new IllegalStateException("A partition has no live leader after the loss of " + failed);
+        }
+        return List.of();
     }
 
     private List<Long> restart(int id) throws Exception {
