@@ -8,6 +8,8 @@ import io.rowlock.registry.SchemaRegistry;
 import io.rowlock.registry.store.RegistryFile;
 import io.rowlock.registry.store.RegistryReplica;
 import io.rowlock.registry.store.StoreUnavailableException;
+import io.rowlock.store.database.SharedPool;
+import io.rowlock.store.metadata.PostgresMetadataStore;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -22,16 +24,18 @@ public class NodeRegistry {
     private record Running(SchemaRegistry registry, PostgresRegistryStore store, RegistryBackup backup) {}
 
     private final AgroalDataSource dataSource;
+    private final SharedPool sharedPool;
     private volatile @Nullable Running running;
 
-    NodeRegistry(AgroalDataSource dataSource) {
+    NodeRegistry(AgroalDataSource dataSource, PostgresMetadataStore metadata) {
+        this.sharedPool = metadata.sharedPool();
         this.dataSource = dataSource;
     }
 
     /** Blocks. If PostgreSQL is down, the registry starts with the data directory's copy. */
     public void start(Disk disk, Path directory, Clock clock, Scheduler scheduler) {
         RegistryBackup backup = new RegistryBackup(RegistryFile.in(disk, directory), scheduler);
-        PostgresRegistryStore store = new PostgresRegistryStore(dataSource);
+        PostgresRegistryStore store = new PostgresRegistryStore(dataSource, sharedPool);
         RegistryReplica replica = new RegistryReplica(store, clock, backup.read(), backup::onChange);
         running = new Running(new SchemaRegistry(replica, clock, scheduler), store, backup);
         boolean complete = false;

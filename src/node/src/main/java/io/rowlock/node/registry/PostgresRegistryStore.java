@@ -10,6 +10,7 @@ import io.rowlock.registry.store.SchemaEntry;
 import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.StoreUnavailableException;
 import io.rowlock.registry.store.VersionEntry;
+import io.rowlock.store.database.SharedPool;
 import io.rowlock.store.jdbc.StoreThreads;
 import io.rowlock.store.metadata.ChangeNotifications;
 import java.sql.Connection;
@@ -25,7 +26,7 @@ import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registry's store in PostgreSQL. It shares its connection with elections, so it never waits for a lock. Queries are SQL,
+ * The registry's store in PostgreSQL. It shares its connection with metadata changes, so it never waits for a lock. Queries are SQL,
  * because the first HQL query would load Hibernate's parser during the node's start.
  */
 final class PostgresRegistryStore implements RegistryStore, AutoCloseable {
@@ -51,12 +52,14 @@ final class PostgresRegistryStore implements RegistryStore, AutoCloseable {
     private static final int INSERTS_PER_BATCH = 1_000;
 
     private final AgroalDataSource dataSource;
+    private final SharedPool sharedPool;
     private final StoreThreads thread;
 
     /** The cluster of the first read. The database of another cluster must not receive this one's schemas as lost entries. */
     private volatile @Nullable String clusterId;
 
-    PostgresRegistryStore(AgroalDataSource dataSource) {
+    PostgresRegistryStore(AgroalDataSource dataSource, SharedPool sharedPool) {
+        this.sharedPool = sharedPool;
         this.dataSource = dataSource;
         this.thread = new StoreThreads(
                 "schema-registry-store", 1, 1, ATTEMPTS, () -> dataSource.flush(AgroalDataSource.FlushMode.IDLE));
@@ -181,7 +184,9 @@ final class PostgresRegistryStore implements RegistryStore, AutoCloseable {
 
     private <T> T call(Callable<T> transaction) {
         try {
-            return thread.call(transaction).toCompletableFuture().join();
+            return thread.call(() -> sharedPool.background(transaction))
+                    .toCompletableFuture()
+                    .join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof MetadataUnavailableException outage) {
                 throw new StoreUnavailableException(String.valueOf(outage.getMessage()), outage);

@@ -18,6 +18,7 @@ import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.StoreUnavailableException;
 import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.schema.SchemaType;
+import io.rowlock.store.database.SharedPool;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
 import jakarta.inject.Inject;
@@ -55,7 +56,7 @@ class PostgresRegistryStoreTest {
     @Inject
     PostgresRegistryStoreTest(AgroalDataSource dataSource) {
         this.dataSource = dataSource;
-        this.store = new PostgresRegistryStore(dataSource);
+        this.store = new PostgresRegistryStore(dataSource, new SharedPool(dataSource));
     }
 
     @BeforeEach

@@ -2,10 +2,12 @@ package io.rowlock.store.database;
 
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration;
+import io.agroal.api.configuration.AgroalConnectionFactoryConfiguration.TransactionIsolation;
 import io.agroal.api.configuration.AgroalDataSourceConfiguration.DataSourceImplementation;
 import io.agroal.api.configuration.supplier.AgroalConnectionFactoryConfigurationSupplier;
 import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 
@@ -13,6 +15,7 @@ import java.util.Properties;
 public final class DirectConnections {
 
     private static final int MAX_CONNECTIONS = 4;
+    private static final Duration TEMPORARY_TIMEOUT = Duration.ofSeconds(1);
 
     private DirectConnections() {}
 
@@ -29,6 +32,29 @@ public final class DirectConnections {
                         + " SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '" + lockTimeout + "'");
     }
 
+    /**
+     * A pool of one open connection with the session of {@code pool}. Opening it soon fails, because a pooler without
+     * a free session accepts the login and then stalls the first statement.
+     */
+    static AgroalDataSource temporary(AgroalDataSource pool) throws SQLException {
+        AgroalConnectionFactoryConfiguration original = factoryOf(pool);
+        AgroalDataSourceConfigurationSupplier configuration = new AgroalDataSourceConfigurationSupplier();
+        configuration
+                .connectionPoolConfiguration()
+                .maxSize(1)
+                .acquisitionTimeout(TEMPORARY_TIMEOUT)
+                .connectionFactoryConfiguration(factory(original, original.jdbcUrl(), Map.of(), original.initialSql())
+                        .jdbcTransactionIsolation(TransactionIsolation.READ_COMMITTED));
+        AgroalDataSource temporary = AgroalDataSource.from(configuration);
+        try {
+            temporary.getConnection().close();
+            return temporary;
+        } catch (SQLException e) {
+            temporary.close();
+            throw e;
+        }
+    }
+
     /** @param overrides driver properties that replace those of the pool and of its URL */
     static AgroalDataSource derive(AgroalDataSource pool, Map<String, String> overrides, String initialSql)
             throws SQLException {
@@ -39,7 +65,20 @@ public final class DirectConnections {
     static AgroalDataSource derive(
             AgroalDataSource pool, String jdbcUrl, Map<String, String> overrides, String initialSql)
             throws SQLException {
-        AgroalConnectionFactoryConfiguration original = factoryOf(pool);
+        AgroalDataSourceConfigurationSupplier configuration = new AgroalDataSourceConfigurationSupplier()
+                .dataSourceImplementation(DataSourceImplementation.AGROAL_POOLLESS);
+        configuration
+                .connectionPoolConfiguration()
+                .maxSize(MAX_CONNECTIONS)
+                .connectionFactoryConfiguration(factory(factoryOf(pool), jdbcUrl, overrides, initialSql));
+        return AgroalDataSource.from(configuration);
+    }
+
+    private static AgroalConnectionFactoryConfigurationSupplier factory(
+            AgroalConnectionFactoryConfiguration original,
+            String jdbcUrl,
+            Map<String, String> overrides,
+            String initialSql) {
         JdbcUrl url = new JdbcUrl(jdbcUrl);
         overrides.keySet().forEach(url::remove);
         AgroalConnectionFactoryConfigurationSupplier factory =
@@ -47,10 +86,7 @@ public final class DirectConnections {
         Properties properties = original.jdbcProperties();
         properties.stringPropertyNames().forEach(name -> factory.jdbcProperty(name, properties.getProperty(name)));
         overrides.forEach(factory::jdbcProperty);
-        AgroalDataSourceConfigurationSupplier configuration = new AgroalDataSourceConfigurationSupplier()
-                .dataSourceImplementation(DataSourceImplementation.AGROAL_POOLLESS);
-        configuration.connectionPoolConfiguration().maxSize(MAX_CONNECTIONS).connectionFactoryConfiguration(factory);
-        return AgroalDataSource.from(configuration);
+        return factory;
     }
 
     /** Copies the driver and the credentials. Agroal's copy constructor would share the mutable properties with the original. */

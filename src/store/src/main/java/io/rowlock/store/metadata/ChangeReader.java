@@ -7,12 +7,13 @@ import io.rowlock.store.jdbc.Sql;
 import java.sql.Array;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -112,10 +113,17 @@ final class ChangeReader {
         return partitions;
     }
 
+    /** The last state of each partition, in index order. The sort is stable, and takes one pass if the states are in order. */
     private static List<PartitionInfo> latest(List<PartitionInfo> states) {
-        Map<Integer, PartitionInfo> byIndex = new TreeMap<>();
-        states.forEach(state -> byIndex.put(state.index(), state));
-        return List.copyOf(byIndex.values());
+        states.sort(Comparator.comparingInt(PartitionInfo::index));
+        List<PartitionInfo> latest = new ArrayList<>(states.size());
+        for (int i = 0; i < states.size(); i++) {
+            if (i + 1 == states.size()
+                    || states.get(i + 1).index() != states.get(i).index()) {
+                latest.add(states.get(i));
+            }
+        }
+        return latest;
     }
 
     /** Returns null if some versions are no longer retained, so that everything must be read. */

@@ -2,7 +2,6 @@ package io.rowlock.store.metadata;
 
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
-import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.rules.MetadataTransaction;
 import io.rowlock.broker.cluster.rules.StateMachineStore;
@@ -16,6 +15,7 @@ import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.cluster.store.WriteBatches;
 import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.store.database.SharedPool;
 import io.rowlock.store.jdbc.Sql;
 import io.rowlock.store.jdbc.StoreFailures;
 import io.rowlock.store.jdbc.StoreThreads;
@@ -37,14 +37,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata store in PostgreSQL. Lease renewals have their own thread and connection, so that no slow query can
  * expire a lease. Change hints cover only this node's commits; {@link ChangeNotifications} covers those of other nodes.
  *
- * <p>{@linkplain WritePriority#BULK Bulk} writes share one thread, so an election or a poll waits for at most one
- * of them to get a connection. {@link ClusterLock} orders the two priorities across nodes.
+ * <p>Elections, polls and {@linkplain WritePriority#BULK bulk} writes have separate threads. {@link SharedPool} keeps bulk writes from
+ * blocking the connection, and {@link ClusterLock} orders the two priorities across nodes.
  */
 @Singleton
 public class PostgresMetadataStore extends StateMachineStore {
@@ -78,7 +79,9 @@ public class PostgresMetadataStore extends StateMachineStore {
 
     private final AgroalDataSource dataSource;
     private final AgroalDataSource leaseSource;
+    private final SharedPool sharedPool;
     private final StoreThreads threads;
+    private final StoreThreads pollThread;
     private final StoreThreads bulkThread;
     private final StoreThreads leaseThread;
     private final List<Runnable> hints = new CopyOnWriteArrayList<>();
@@ -91,7 +94,8 @@ public class PostgresMetadataStore extends StateMachineStore {
     private volatile RollbackGuard rollbackGuard;
 
     @Inject
-    PostgresMetadataStore(AgroalDataSource dataSource, @DataSource("lease") AgroalDataSource leaseSource) {
+    PostgresMetadataStore(
+            AgroalDataSource dataSource, @io.quarkus.agroal.DataSource("lease") AgroalDataSource leaseSource) {
         this(dataSource, leaseSource, new PanacheNodeTable());
     }
 
@@ -102,24 +106,33 @@ public class PostgresMetadataStore extends StateMachineStore {
         this.leaseSource = leaseSource;
         this.threads =
                 new StoreThreads("metadata-store", THREADS, QUEUED, ATTEMPTS, () -> dataSource.flush(FlushMode.IDLE));
+        this.sharedPool = new SharedPool(dataSource);
+        this.pollThread =
+                new StoreThreads("metadata-poll", 1, QUEUED, ATTEMPTS, () -> dataSource.flush(FlushMode.IDLE));
         this.bulkThread =
                 new StoreThreads("metadata-bulk", 1, QUEUED, ATTEMPTS, () -> dataSource.flush(FlushMode.IDLE));
         this.leaseThread =
                 new StoreThreads("metadata-lease", 1, LEASES_QUEUED, 2, () -> leaseSource.flush(FlushMode.IDLE));
-        this.rollbackGuard = new RollbackGuard(dataSource, LastSeenMetadata.NONE);
+        this.rollbackGuard = new RollbackGuard(LastSeenMetadata.NONE);
     }
 
     /** Compares PostgreSQL with {@code lastSeen} from now on, to detect a restore. Call before any other method. */
     public void detectRollbacks(LastSeenMetadata lastSeen) {
-        rollbackGuard = new RollbackGuard(dataSource, lastSeen);
+        rollbackGuard = new RollbackGuard(lastSeen);
+    }
+
+    /** Every other user of the default datasource runs its work through this. */
+    public SharedPool sharedPool() {
+        return sharedPool;
     }
 
     @Override
     protected <T> CompletionStage<T> transact(Mode mode, Function<MetadataTransaction, T> rule) {
         return switch (mode) {
             case UNLOCKED, DRY_RUN ->
-                threads.call(() -> rollbackGuard.guard(() -> unlocked(rule, mode == Mode.UNLOCKED)));
-            case REGISTRATION -> threads.call(() -> rollbackGuard.guardBefore(() -> registration(rule)));
+                threads.call(() -> sharedPool.urgent(source ->
+                        rollbackGuard.guard(source, () -> unlocked(source, rule, mode == Mode.UNLOCKED))));
+            case REGISTRATION -> threads.call(() -> rollbackGuard.guardBefore(dataSource, () -> registration(rule)));
             case ELECTION -> threads.call(() -> election(rule));
             case ELECTION_ONCE -> threads.callOnce(() -> election(rule));
             case BULK -> retryWhileLocked(() -> bulkThread.call(() -> bulk(rule)), LOCK_ATTEMPTS);
@@ -127,8 +140,9 @@ public class PostgresMetadataStore extends StateMachineStore {
         };
     }
 
-    private <T> T unlocked(Function<MetadataTransaction, T> rule, boolean write) throws SQLException {
-        try (Connection connection = dataSource.getConnection()) {
+    private <T> T unlocked(DataSource source, Function<MetadataTransaction, T> rule, boolean write)
+            throws SQLException {
+        try (Connection connection = source.getConnection()) {
             Sql sql = new Sql(connection);
             MetadataTransaction tx = new MetadataTransaction(new PostgresReader(sql, null));
             T result = rule.apply(tx);
@@ -142,7 +156,8 @@ public class PostgresMetadataStore extends StateMachineStore {
     private <T> T election(Function<MetadataTransaction, T> rule) throws Exception {
         elections.incrementAndGet();
         try {
-            return commit(sql -> ClusterLock.transact(sql, WritePriority.ELECTION, rule));
+            return sharedPool.urgent(
+                    source -> commit(source, sql -> ClusterLock.transact(sql, WritePriority.ELECTION, rule)));
         } finally {
             elections.decrementAndGet();
         }
@@ -158,12 +173,12 @@ public class PostgresMetadataStore extends StateMachineStore {
                     ? BULK_WAIT_MILLIS_MIN
                     : Math.min(BULK_WAIT_MILLIS_MAX, BULK_WAIT_MILLIS_MIN + waited);
             try {
-                return commit(sql -> {
+                return sharedPool.background(() -> commit(dataSource, sql -> {
                     if (onlyConnection) {
                         ClusterLock.joinBulkQueueBriefly(sql, millis);
                     }
                     return ClusterLock.transact(sql, WritePriority.BULK, rule);
-                });
+                }));
             } catch (ClusterLock.BulkQueueBusy e) {
                 waited += millis;
                 if (waited >= BULK_QUEUE_MILLIS) {
@@ -174,8 +189,8 @@ public class PostgresMetadataStore extends StateMachineStore {
         }
     }
 
-    private <T> T commit(Function<Sql, T> statements) throws Exception {
-        return rollbackGuard.guard(() -> notifyChange(Sql.inTransaction(dataSource, statements)));
+    private <T> T commit(DataSource source, Function<Sql, T> statements) throws Exception {
+        return rollbackGuard.guard(source, () -> notifyChange(Sql.inTransaction(source, statements)));
     }
 
     private <T> T registration(Function<MetadataTransaction, T> rule) throws SQLException {
@@ -206,12 +221,13 @@ public class PostgresMetadataStore extends StateMachineStore {
 
     /** Queues bulk work that does not need the cluster lock. */
     private <T> CompletionStage<T> bulkWithoutLock(Function<Sql, T> work) {
-        return bulkThread.call(() -> Sql.inAutoCommit(dataSource, work));
+        return bulkThread.call(() -> sharedPool.background(() -> Sql.inAutoCommit(dataSource, work)));
     }
 
     /** Reports the metrics of the store's threads and connection pools. */
     public void read(MetricSink sink) {
         threads.read(sink);
+        pollThread.read(sink);
         bulkThread.read(sink);
         leaseThread.read(sink);
         SqlPool.read(sink, "metadata", dataSource);
@@ -221,6 +237,7 @@ public class PostgresMetadataStore extends StateMachineStore {
     @PreDestroy
     public void close() {
         threads.close();
+        pollThread.close();
         bulkThread.close();
         leaseThread.close();
     }
@@ -255,7 +272,7 @@ public class PostgresMetadataStore extends StateMachineStore {
 
     @Override
     public CompletionStage<MetadataDelta> changesSince(long version) {
-        return threads.call(() -> rollbackGuard.changesSince(version));
+        return pollThread.call(() -> sharedPool.urgent(source -> rollbackGuard.changesSince(source, version)));
     }
 
     @Override

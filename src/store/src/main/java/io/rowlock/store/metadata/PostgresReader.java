@@ -84,8 +84,9 @@ final class PostgresReader implements MetadataReader {
         this.locked = locked;
     }
 
+    /** {@code extract} would compute with decimals, which is several times slower. A double holds each microsecond until 2106. */
     private static String nanos(String timestamp) {
-        return "(extract(epoch FROM " + timestamp + ") * 1000000)::bigint * 1000";
+        return "(date_part('epoch', " + timestamp + ") * 1000000)::bigint * 1000";
     }
 
     @Override

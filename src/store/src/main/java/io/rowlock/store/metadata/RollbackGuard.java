@@ -50,26 +50,24 @@ final class RollbackGuard {
 
     private static final System.Logger LOG = System.getLogger(RollbackGuard.class.getName());
 
-    private final DataSource dataSource;
     private final LastSeenMetadata lastSeen;
     /** The sequences that the last poll has compared and persisted. */
     private volatile List<WriteSequence> checkedSequences = List.of();
 
-    RollbackGuard(DataSource dataSource, LastSeenMetadata lastSeen) {
-        this.dataSource = dataSource;
+    RollbackGuard(LastSeenMetadata lastSeen) {
         this.lastSeen = lastSeen;
     }
 
     /**
      * Checks for a restore, runs the transaction, and persists the new position before the caller acts on the result.
      */
-    <T> T guard(Callable<T> transaction) throws Exception {
+    <T> T guard(DataSource dataSource, Callable<T> transaction) throws Exception {
         if (lastSeen == LastSeenMetadata.NONE) {
             return transaction.call();
         }
-        check();
+        check(dataSource);
         T result = transaction.call();
-        check();
+        check(dataSource);
         return result;
     }
 
@@ -77,19 +75,19 @@ final class RollbackGuard {
      * Like {@link #guard}, but leaves it to the next poll to persist the position. A registration uses this, because
      * its lease is already running and must not wait for a slow disk.
      */
-    <T> T guardBefore(Callable<T> transaction) throws Exception {
+    <T> T guardBefore(DataSource dataSource, Callable<T> transaction) throws Exception {
         if (lastSeen != LastSeenMetadata.NONE) {
-            check();
+            check(dataSource);
         }
         return transaction.call();
     }
 
     /** Reads a delta with {@link ChangeReader}. Takes one statement if nothing changed, and another for sequences. */
-    MetadataDelta changesSince(long version) throws SQLException {
+    MetadataDelta changesSince(DataSource dataSource, long version) throws SQLException {
         if (lastSeen != LastSeenMetadata.NONE) {
             TimelinePosition seen = lastSeen.latest();
             List<WriteSequence> sequences = lastSeen.sequences().all();
-            TimelinePosition current = check();
+            TimelinePosition current = check(dataSource);
             lastSeen.persistMarks();
             checkedSequences = sequences;
             if (version > 0 && version == current.version() && current.equals(seen)) {
@@ -123,7 +121,7 @@ final class RollbackGuard {
      * Starts a new timeline if PostgreSQL lacks the seen position, or joins one that another node started. Persists the
      * result.
      */
-    private TimelinePosition check() throws SQLException {
+    private TimelinePosition check(DataSource dataSource) throws SQLException {
         TimelinePosition seen = lastSeen.latest();
         RollbackCheck check;
         try (Connection connection = dataSource.getConnection()) {

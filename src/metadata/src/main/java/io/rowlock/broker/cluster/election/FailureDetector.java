@@ -57,6 +57,9 @@ public final class FailureDetector implements PeerObserver {
     /** The broker epoch of each peer when this node last connected to it. */
     private final Map<Integer, Long> connectedEpochs = new ConcurrentHashMap<>();
 
+    /** The broker epochs of the peers with a report in flight. During a long election, further reports would queue up in the store. */
+    private final Set<Long> reporting = ConcurrentHashMap.newKeySet();
+
     /** Guarded by this. */
     private final Map<Integer, LastReport> lastReports = new HashMap<>();
 
@@ -158,7 +161,9 @@ public final class FailureDetector implements PeerObserver {
                 || connectedEpoch != node.brokerEpoch()) {
             return;
         }
-        if (isDue(nodeId, new LastReport(node.brokerEpoch(), clock.monotonicNanos())) && isReporterOf(nodeId)) {
+        if (isDue(nodeId, new LastReport(node.brokerEpoch(), clock.monotonicNanos()))
+                && isReporterOf(nodeId)
+                && reporting.add(node.brokerEpoch())) {
             reportRefusal(nodeId, node.brokerEpoch());
         }
     }
@@ -225,8 +230,10 @@ public final class FailureDetector implements PeerObserver {
     }
 
     private void reportRefusal(int nodeId, long brokerEpoch) {
-        store.reportConnectionRefused(membership.nodeId(), membership.brokerEpoch(), nodeId, brokerEpoch)
+        Stages.call(() -> store.reportConnectionRefused(
+                        membership.nodeId(), membership.brokerEpoch(), nodeId, brokerEpoch))
                 .whenComplete((fenced, failure) -> {
+                    reporting.remove(brokerEpoch);
                     if (failure != null) {
                         LOG.log(
                                 System.Logger.Level.DEBUG,

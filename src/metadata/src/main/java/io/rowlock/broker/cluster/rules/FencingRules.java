@@ -99,23 +99,30 @@ final class FencingRules {
     }
 
     /**
-     * Fences the peer if that is {@linkplain Verdict#DUE due}, and returns whether it is fenced now. Also fences the other nodes that
-     * are due, so that the loss of a rack takes only a few transactions.
+     * Fences all nodes that are {@linkplain Verdict#DUE due}, and returns whether the peer is fenced now. After the loss of a rack, many
+     * reporters queue for the lock. The first of them fences the nodes of all others, even if its own peer is already fenced.
      */
     static boolean fenceRefusing(MetadataTransaction tx, int reporter, long reporterEpoch, int peer, long peerEpoch) {
-        // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
-        Set<Integer> locked =
-                tx.read().tryLockLeases(refusing(tx.read().refusals(), tx.read().nodes()));
-        Verdict verdict = verdict(tx, reporter, reporterEpoch, peer, peerEpoch);
-        if (verdict != Verdict.DUE || !locked.contains(peer)) {
-            return verdict == Verdict.FENCED;
-        }
+        List<PeerReport> reports = tx.read().refusals();
         Nodes nodes = tx.read().nodes();
-        Set<Integer> due = refusing(tx.read().refusals(), nodes);
-        due.retainAll(locked);
-        due.add(peer);
-        fence(tx, nodes, due, reporter, FencingRecorded.Cause.REFUSED);
-        return true;
+        if (!nodes.isServing(reporter, reporterEpoch) || !nodes.hasValidLease(reporter)) {
+            return false;
+        }
+        Set<Integer> due = refusing(reports, nodes);
+        if (!due.isEmpty()) {
+            // A node whose renewal is in progress is alive. A renewal may also commit before the lock, so read again.
+            Set<Integer> locked = tx.read().tryLockLeases(due);
+            nodes = tx.read().nodes();
+            due = refusing(reports, nodes);
+            due.retainAll(locked);
+        }
+        if (!due.isEmpty()) {
+            fence(tx, nodes, due, reporter, FencingRecorded.Cause.REFUSED);
+        }
+        NodeInfo node = nodes.node(peer);
+        return node != null
+                && node.brokerEpoch() == peerEpoch
+                && (node.state() == NodeState.FENCED || due.contains(peer));
     }
 
     /** See {@link LeadershipStore#beginControlledShutdown}. */
