@@ -78,25 +78,23 @@ public final class SharedPool {
         }
         Long since = backgroundSinceNanos;
         long patience = PATIENCE.toNanos() - (since == null ? 0 : clock.monotonicNanos() - since);
-        if (!turns.readLock().tryLock(patience, TimeUnit.NANOSECONDS)) {
+        Lock turn = turns.readLock();
+        // The second attempt overtakes background work that is only waiting.
+        if (!turn.tryLock(patience, TimeUnit.NANOSECONDS) && !turn.tryLock()) {
             acquire(temporaryTurn);
-            try (AgroalDataSource temporary = backgroundSinceNanos == null ? null : openTemporary()) {
+            try (AgroalDataSource temporary = openTemporary()) {
                 if (temporary != null) {
                     return work.on(temporary);
                 }
             } finally {
                 temporaryTurn.unlock();
             }
-            // Only urgent work has the pool, or the server has no other connection. This overtakes waiting background
-            // work.
-            if (!turns.readLock().tryLock()) {
-                acquire(turns.readLock());
-            }
+            acquire(turn);
         }
         try {
             return work.on(pool);
         } finally {
-            turns.readLock().unlock();
+            turn.unlock();
         }
     }
 

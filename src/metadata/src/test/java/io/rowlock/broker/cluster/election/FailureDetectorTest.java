@@ -119,6 +119,7 @@ class FailureDetectorTest {
         boolean cut;
         int looks;
         int peerReports;
+        CompletableFuture<Void> reportsPass = CompletableFuture.completedFuture(null);
 
         Line(InMemoryMetadataStore store) {
             super(store);
@@ -154,7 +155,10 @@ class FailureDetectorTest {
         public CompletionStage<Boolean> reportConnectionRefused(
                 int witness, long reporterEpoch, int refusing, long refusingEpoch) {
             peerReports++;
-            return cut ? lost() : leadership.reportConnectionRefused(witness, reporterEpoch, refusing, refusingEpoch);
+            return cut
+                    ? lost()
+                    : reportsPass.thenCompose(passed ->
+                            leadership.reportConnectionRefused(witness, reporterEpoch, refusing, refusingEpoch));
         }
 
         @Override
@@ -369,6 +373,22 @@ class FailureDetectorTest {
         two.elections.onConnectionRefused(1);
         assertThat(two.line.peerReports).isEqualTo(1);
         time.advance(Duration.ofNanos(1));
+        two.elections.onConnectionRefused(1);
+        assertThat(two.line.peerReports).isEqualTo(2);
+    }
+
+    @Test
+    void aPeerIsNotReportedAgainWhileItsReportIsInFlight() {
+        Member two = member(2);
+        two.line.reportsPass = new CompletableFuture<>();
+        two.elections.onConnected(1);
+        two.elections.onConnectionRefused(1);
+        time.advance(FailureDetector.REPORT_INTERVAL);
+        two.elections.onConnectionRefused(1);
+        assertThat(two.line.peerReports).isEqualTo(1);
+
+        two.line.reportsPass.complete(null);
+        time.advance(FailureDetector.REPORT_INTERVAL);
         two.elections.onConnectionRefused(1);
         assertThat(two.line.peerReports).isEqualTo(2);
     }

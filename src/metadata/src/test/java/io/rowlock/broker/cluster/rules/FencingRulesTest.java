@@ -12,6 +12,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FencingRulesTest {
@@ -27,12 +28,33 @@ class FencingRulesTest {
         }));
     }
 
-    @Test
-    void oneTransactionFencesEveryNodeWithTwoReports() {
+    @BeforeEach
+    void registerNodes() {
         for (int id = 1; id < epochs.length; id++) {
             NodeRegistration node = new NodeRegistration(id, new UUID(id, id), null, Map.of(), Duration.ofSeconds(6));
             epochs[id] = ((Registered) Wait.result(store.register(node))).brokerEpoch();
         }
+    }
+
+    @Test
+    void aReporterWhosePeerIsAlreadyFencedFencesTheOthers() {
+        report(4, 1);
+        Wait.result(store.reportConnectionRefused(5, epochs[5], 1, epochs[1]));
+        report(4, 2);
+        report(5, 2);
+
+        boolean fenced = Wait.result(store.transact(
+                StateMachineStore.Mode.ELECTION, tx -> FencingRules.fenceRefusing(tx, 4, epochs[4], 1, epochs[1])));
+
+        assertThat(fenced).isTrue();
+        assertThat(Wait.result(store.changesSince(0)).nodes())
+                .filteredOn(NodeInfo::isServing)
+                .extracting(NodeInfo::id)
+                .containsExactlyInAnyOrder(3, 4, 5);
+    }
+
+    @Test
+    void oneTransactionFencesEveryNodeWithTwoReports() {
         long before = Wait.result(store.changesSince(0)).version();
         report(4, 1);
         report(4, 2);
