@@ -9,6 +9,7 @@ import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
+import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
@@ -30,6 +31,10 @@ public final class Bench {
         String what = arguments.length == 0 ? "" : arguments[0];
         String[] rest = Arrays.copyOfRange(arguments, Math.min(1, arguments.length), arguments.length);
         try {
+            if (!what.startsWith("--") && rest.length > 0 && rest[rest.length - 1].equals("--docs")) {
+                ResultsPage.writeTable(what, () -> main(Arrays.copyOf(arguments, rest.length)));
+                return;
+            }
             switch (what) {
                 case "cluster" -> ClusterBenchmark.run(rest);
                 case "commit-table-size" -> OffsetTableBenchmark.run(rest);

@@ -101,14 +101,16 @@ public record BenchTarget(
         if (each.nodes() == 1) {
             RowlockProcess node = RowlockProcess.in(freshHome(each.name() + "-rowlock"), jvmOptions, settings);
             variant.applyTo(node);
-            return withDisk(each, node, () -> started(node));
+            return withDisk(each, List.of(node), () -> started(node));
         }
         RowlockCluster cluster =
                 RowlockCluster.direct(freshHome(each.name() + "-rowlock"), each.nodes(), jvmOptions, id -> settings);
         cluster.nodes().forEach(variant::applyTo);
-        cluster.start();
-        return new BenchTarget(
-                "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
+        return withDisk(each, cluster.nodes(), () -> {
+            cluster.start();
+            return new BenchTarget(
+                    "Rowlock", cluster.nodes(), () -> cluster.postgres().process(), MIN_ISR_2, cluster::close);
+        });
     }
 
     private static BenchTarget installed(Path home, List<String> jvmOptions) {
@@ -149,14 +151,16 @@ public record BenchTarget(
             if (each.workload().launch() == LaunchMode.IMAGE) {
                 broker.useJava(imageJava());
             }
-            return withDisk(each, broker, () -> started(name, broker, topicConfigs));
+            return withDisk(each, List.of(broker), () -> started(name, broker, topicConfigs));
         }
         Map<String, String> all = new HashMap<>(topicConfigs);
         all.putAll(MIN_ISR_2);
         KafkaCluster cluster =
                 KafkaCluster.in(freshHome(each.name() + "-" + name), each.nodes(), jvmOptions, KAFKA_SETTINGS);
-        cluster.start();
-        return new BenchTarget(name, cluster.nodes(), Optional::empty, all, cluster::close);
+        return withDisk(each, cluster.nodes(), () -> {
+            cluster.start();
+            return new BenchTarget(name, cluster.nodes(), Optional::empty, all, cluster::close);
+        });
     }
 
     public static boolean kafkaSupports(BenchWorkload work) {
@@ -194,17 +198,20 @@ public record BenchTarget(
         return started(RowlockProcess.in(freshHome(caseName + "-rowlock"), LaunchMode.SAME_HEAP.heap(), settings));
     }
 
-    /** Starts a single broker, with slow syncs if the case has them. */
-    private static BenchTarget withDisk(BenchCase each, ServerProcess server, Supplier<BenchTarget> start) {
+    /** Starts the brokers, with slow syncs if the case has them. A cluster's PostgreSQL, which no record waits for, keeps its speed. */
+    private static BenchTarget withDisk(
+            BenchCase each, List<? extends ServerProcess> servers, Supplier<BenchTarget> start) {
         if (each.fsync() != FsyncMode.SLOW) {
             return start.get();
         }
         SlowSync slowSync = new SlowSync();
-        server.setEnvironment("LD_PRELOAD", slowSync.library());
+        servers.forEach(server -> server.setEnvironment("LD_PRELOAD", slowSync.library()));
         BenchTarget target = start.get();
         try {
-            slowSync.checkLoaded(server.pid());
-            target.postmaster.get().ifPresent(postgres -> slowSync.checkLoaded(postgres.pid()));
+            servers.forEach(server -> slowSync.checkLoaded(server.pid()));
+            if (servers.size() == 1) {
+                target.postmaster.get().ifPresent(postgres -> slowSync.checkLoaded(postgres.pid()));
+            }
             return target;
         } catch (RuntimeException e) {
             target.close();

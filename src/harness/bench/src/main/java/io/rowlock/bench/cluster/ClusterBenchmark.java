@@ -128,7 +128,8 @@ public final class ClusterBenchmark {
         }
         onAllRacks(Command.START, List.of());
         awaitSpareCpu();
-        print("Started %d brokers. %s", layout.brokers(), postgres.endPhase());
+        print("| phase | result | PostgreSQL |%n| --- | --- | --- |");
+        print("| start %d brokers | | %s |", layout.brokers(), postgres.endPhase());
     }
 
     private void createTopics() throws IOException, SQLException, ExecutionException, InterruptedException {
@@ -144,7 +145,7 @@ public final class ClusterBenchmark {
         awaitFullIsrs();
         onAllRacks(Command.AWAIT_LOGS, List.of());
         awaitSpareCpu();
-        print("Created %,d partitions with 3 replicas. %s", partitions, postgres.endPhase());
+        print("| create %,d partitions | | %s |", partitions, postgres.endPhase());
     }
 
     /** Returns the topics that hold a range of the cluster's partitions. */
@@ -171,13 +172,12 @@ public final class ClusterBenchmark {
         Thread.sleep(millis);
         MeasuredPostgres.Usage usage = postgres.endPhase();
         print(
-                "Idle: PostgreSQL uses %.1f%% of a core for %.1f statements/s and %.1f rows/s, with %d connections."
-                        + " All brokers use %.0f%% of a core.",
+                "| idle | all brokers use %.0f%% of a core | %.1f%% of a core, %.0f statements/s, %.0f rows/s, %d connections |",
+                100 * (brokerCpuSeconds() - brokerCpu) / usage.seconds(),
                 100 * usage.cpuSeconds() / usage.seconds(),
                 usage.statements() / usage.seconds(),
                 usage.rows() / usage.seconds(),
-                postgres.connections(),
-                100 * (brokerCpuSeconds() - brokerCpu) / usage.seconds());
+                postgres.connections());
         print(
                 "Coordinators: %d nodes hold %d slots.",
                 postgres.number("SELECT count(DISTINCT node_id) FROM rowlock.coordinator_slot"),
@@ -192,11 +192,11 @@ public final class ClusterBenchmark {
     }
 
     private void killNode() throws IOException, SQLException, InterruptedException {
-        failover("Killed 1 node", List.of(ClusterLayout.PACKAGED_NODE), node::kill);
+        failover("kill 1 node", List.of(ClusterLayout.PACKAGED_NODE), node::kill);
         postgres.beginPhase();
         node.start();
         awaitFullIsrs();
-        print("The killed node is in all its ISRs again. %s", postgres.endPhase());
+        print("| that node starts, and joins all its ISRs | | %s |", postgres.endPhase());
     }
 
     private void rollingRestart() throws IOException, SQLException {
@@ -211,13 +211,13 @@ public final class ClusterBenchmark {
                     id, millis.get(0), millis.get(1), millis.get(2));
         }
         awaitFullIsrs();
-        print("Restarted %d nodes one by one. %s", restarts, postgres.endPhase());
+        print("| rolling restart | %d of the nodes | %s |", restarts, postgres.endPhase());
     }
 
     private void killRack() throws IOException, SQLException, InterruptedException {
         int last = ClusterLayout.RACKS - 1;
         List<Integer> ids = layout.hostedIn(last);
-        failover("Killed a rack of " + ids.size(), ids, () -> racks.remove(last).close());
+        failover("kill a rack of " + ids.size(), ids, () -> racks.remove(last).close());
         print(
                 "Fencings: %d in %d transactions, %d of them by an expired lease. %d nodes were killed.",
                 postgres.number("SELECT count(*) FROM rowlock.deposition"),
@@ -241,7 +241,7 @@ public final class ClusterBenchmark {
                 .toList();
         onAllRacks(Command.CHECK_LEADERS, ids);
         print(
-                "%s that led %,d partitions. New leaders on the first node after %,d ms, on half after %,d ms, on all after %,d ms. %s",
+                "| %s that leads %,d partitions | new leaders on the first node after %,d ms, on half after %,d ms, on all after %,d ms | %s |",
                 title,
                 led,
                 millis.get(0),

@@ -24,7 +24,7 @@ final class MeasuredPostgres implements AutoCloseable {
         public String toString() {
             return String.format(
                     Locale.ROOT,
-                    "PostgreSQL: %.2f s of CPU time, %,d statements and %,d rows in %.1f s",
+                    "%.2f s of CPU time, %,d statements and %,d rows in %.1f s",
                     cpuSeconds,
                     statements,
                     rows,

@@ -38,16 +38,23 @@ final class CaseRunner implements AutoCloseable {
     }
 
     /**
-     * Does discarded runs until the broker is warm.
+     * Does discarded runs until all brokers are warm. They take turns, so that each gets the same number of runs.
      *
-     * @param limit the time after which no further run starts. New brokers get more: n nodes have n times the code
-     *     to compile, and each has 1/n of the CPUs
+     * @param limit the time for each broker after which no further run starts. New brokers get more: n nodes have n
+     *     times the code to compile, and each has 1/n of the CPUs
      */
-    void warmUp(BenchCase each, double scale, Duration limit) {
-        long end = System.nanoTime() + limit.toNanos() * (runs == 0 ? 1 + each.nodes() * each.nodes() : 1);
+    static void warmUp(List<CaseRunner> runners, BenchCase each, double scale, Duration limit) {
+        boolean fresh = runners.stream().anyMatch(runner -> runner.runs == 0);
+        long end = System.nanoTime() + limit.toNanos() * runners.size() * (fresh ? 3 + each.nodes() * each.nodes() : 1);
         do {
-            var unused = run(each, scale, "warm-up", Supplier::get);
-        } while (runs < RUNS_TO_WARM_UP || (jitShare > WARM_JIT_SHARE && System.nanoTime() < end));
+            for (CaseRunner runner : runners) {
+                var unused = runner.run(each, scale * each.workload().warmUpShare(), "warm-up", Supplier::get);
+            }
+        } while (runners.stream().anyMatch(runner -> runner.needsWarmUp(end)));
+    }
+
+    private boolean needsWarmUp(long endNanos) {
+        return runs < RUNS_TO_WARM_UP || (jitShare > WARM_JIT_SHARE && System.nanoTime() < endNanos);
     }
 
     /** Returns the measures of one run, or NaNs if the broker cannot run the case. */

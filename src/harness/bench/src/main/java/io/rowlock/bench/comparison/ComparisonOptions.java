@@ -36,12 +36,13 @@ public record ComparisonOptions(
 
               --cases a,b     which rows (default: all):
             %s
-              --quick         only the cases defaults-* and unsynced-1k; implies --anew
+              --quick         only the cases that the docs show; implies --anew
               --pairs n       measured runs of each, after a warm-up (default 5)
               --scale x       multiplies the number of records (default 1)
               --file path     stores finished runs, so that the same command resumes after an interruption
-              --docs          stores them in docs/benchmarks, and generates the tables and plots of the docs from all stored runs;
-                              with --pairs 0 it measures nothing
+              --docs          stores them in docs/benchmarks, and generates the table and the plot of the docs from all stored runs;
+                              with --pairs 0 it measures nothing. As the last argument of another benchmark, it
+                              writes that benchmark's table to the docs
               --anew          first discards the stored runs of these cases at this scale; use it after a code change
               --self-check    Apache Kafka against itself, to see the noise
             """.formatted(BenchCase.ALL.stream()

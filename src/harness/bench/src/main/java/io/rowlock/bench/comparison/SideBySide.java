@@ -3,7 +3,6 @@ package io.rowlock.bench.comparison;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.NodeVariant;
 import io.rowlock.bench.machine.WarmMemory;
-import io.rowlock.bench.measure.CpuCategory;
 import io.rowlock.bench.report.ComparisonTable;
 import io.rowlock.bench.report.FinishedRuns;
 import io.rowlock.bench.report.PairedRuns;
@@ -78,9 +77,6 @@ public final class SideBySide implements AutoCloseable {
             for (Side side : Side.values()) {
                 finished.remove(side.of(series(each, options)), options.scale());
             }
-            if (!options.selfCheck()) {
-                finished.remove(each.profileSeries(), options.scale());
-            }
         }
     }
 
@@ -118,7 +114,6 @@ public final class SideBySide implements AutoCloseable {
         String series = series(each, options);
         try {
             measure(each, series);
-            profile(each);
             running.values().forEach(CaseRunner::deleteTopic);
         } catch (IllegalStateException e) {
             // Continue with the other cases on new brokers. Repeating the command retries this one.
@@ -141,7 +136,7 @@ public final class SideBySide implements AutoCloseable {
             sides.add(Side.FLOOR);
         }
         sides.removeIf(side -> runs(series, side) >= options.pairs());
-        sides.forEach(side -> runner(side, each).warmUp(each, options.scale(), WARM_UP));
+        CaseRunner.warmUp(sides.stream().map(side -> runner(side, each)).toList(), each, options.scale(), WARM_UP);
         for (int round = 0; round < options.pairs(); round++) {
             for (Side side : sides) {
                 if (runs(series, side) == round) {
@@ -151,20 +146,6 @@ public final class SideBySide implements AutoCloseable {
             }
             // Alternate the order, so that no side always finds the disk as the same other side left it.
             Collections.reverse(sides);
-        }
-    }
-
-    /** After the measured runs, which the profiler would slow down. */
-    private void profile(BenchCase each) {
-        boolean wanted = each.isProfiled() && !options.selfCheck() && options.pairs() > 0;
-        if (wanted
-                && PairedRuns.runs(each.profileSeries(), options.scale(), finished)
-                        .isEmpty()) {
-            CaseRunner rowlock = runner(Side.LEFT, each);
-            rowlock.warmUp(each, options.scale(), WARM_UP);
-            finished.add(
-                    each.profileSeries(),
-                    PairedRuns.withScale(options.scale(), CpuCategory.samples(rowlock.profile(each, options.scale()))));
         }
     }
 

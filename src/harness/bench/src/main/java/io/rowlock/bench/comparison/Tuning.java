@@ -94,7 +94,7 @@ public final class Tuning {
     }
 
     private void measure(CaseRunner runner, BenchCase each) {
-        runner.warmUp(each, scale, warmUp);
+        CaseRunner.warmUp(List.of(runner), each, scale, warmUp);
         List<double[]> measured =
                 Stream.generate(() -> runner.run(each, scale)).limit(runs).toList();
         List<String> measures = each.workload().measures();

@@ -1,7 +1,6 @@
 package io.rowlock.bench.measure;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -25,29 +24,15 @@ public enum CpuCategory {
         this.frames = Pattern.compile(frames);
     }
 
-    /** Counts the samples of each category, in declaration order. Each line holds a stack, a space and a count. */
-    public static double[] samples(List<String> stacks) {
-        List<CpuCategory> all = List.of(values());
-        double[] samples = new double[all.size()];
-        for (String line : stacks) {
-            samples[all.indexOf(of(line))] += Long.parseLong(line.substring(line.lastIndexOf(' ') + 1));
-        }
-        return samples;
-    }
-
-    static CpuCategory of(String stack) {
+    /** Returns the first category that matches a frame of the stack. */
+    public static CpuCategory of(String stack) {
         return Arrays.stream(values())
                 .filter(each -> each.frames.matcher(stack).find())
                 .findFirst()
                 .orElseThrow();
     }
 
-    String title() {
+    public String title() {
         return title;
-    }
-
-    /** Returns the column titles, in declaration order. */
-    public static List<String> titles() {
-        return Arrays.stream(values()).map(each -> each.title).toList();
     }
 }

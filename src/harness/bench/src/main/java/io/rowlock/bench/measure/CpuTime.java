@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Reads the CPU time of running processes from {@code /proc/PID/stat} (Linux). */
@@ -17,6 +18,9 @@ public final class CpuTime {
     private static final int SYSTEM = 12;
     private static final int CHILDREN_USER = 13;
     private static final int CHILDREN_SYSTEM = 14;
+
+    /** In {@code /proc/stat}: user, nice, system, irq and softirq. */
+    private static final List<Integer> BUSY_COLUMNS = List.of(1, 2, 3, 6, 7);
 
     private CpuTime() {}
 
@@ -34,6 +38,13 @@ public final class CpuTime {
                         .mapToDouble(process -> ofProcess(process.pid()))
                         .sum()
                 + ended;
+    }
+
+    /** Seconds that all CPUs spent in processes, in the kernel's threads and in interrupts. */
+    public static double ofMachine() {
+        String[] columns =
+                stat(Path.of("/proc")).lines().findFirst().orElseThrow().split(" +");
+        return BUSY_COLUMNS.stream().mapToLong(i -> Long.parseLong(columns[i])).sum() / TICKS_PER_SECOND;
     }
 
     /** Seconds of a JVM's running JIT compiler threads. */

@@ -10,32 +10,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Formats the results of {@link BenchCase#QUICK}, which lead the benchmark page and the README. */
 final class QuickResults {
     private static final String NONE = "No run is stored yet.\n";
 
-    /** The aims for the ratio to Apache Kafka, by case and measure. */
-    private static final Map<List<String>, Double> RATIO_AIMS = Map.ofEntries(
-            aim("defaults-1k", WarmClientWorkload.TOTAL_CPU, 0.8),
-            aim("defaults-1k", BenchWorkload.MB_PER_SECOND, 0.95),
-            aim("defaults-100b", WarmClientWorkload.TOTAL_CPU, 0.7),
-            aim("defaults-100b", BenchWorkload.MB_PER_SECOND, 0.95),
-            aim("defaults-1000", WarmClientWorkload.TOTAL_CPU, 0.5),
-            aim("defaults-1000", BenchWorkload.MB_PER_SECOND, 1.2),
-            aim("defaults-replicated", WarmClientWorkload.TOTAL_CPU, 0.5),
-            aim("defaults-replicated", BenchWorkload.MB_PER_SECOND, 1.3),
-            aim("defaults-latency", WarmClientWorkload.P99, 1),
-            aim("defaults-consume", WarmClientWorkload.TOTAL_CPU, 0.45),
-            aim("unsynced-1k", WarmClientWorkload.TOTAL_CPU, 0.42));
-
-    /** The aims for Rowlock's own value. */
-    private static final Map<List<String>, Double> VALUE_AIMS = Map.ofEntries(
-            aim("defaults-latency", WarmClientWorkload.P99, 10),
-            aim("defaults-peak", WarmClientWorkload.MILLION_RECORDS, 3));
+    /** The README's rows, each a case and a measure. */
+    private static final List<List<String>> HEADLINE = List.of(
+            List.of("defaults-1k", BenchWorkload.MB_PER_SECOND),
+            List.of("defaults-1000", BenchWorkload.MB_PER_SECOND),
+            List.of("defaults-replicated", BenchWorkload.MB_PER_SECOND),
+            List.of("defaults-latency", WarmClientWorkload.P99),
+            List.of("defaults-consume", WarmClientWorkload.TOTAL_CPU));
 
     /** One measure of one case. */
     record Figure(BenchCase benchCase, String measure, Spread ours, Spread theirs) {
@@ -44,7 +31,7 @@ final class QuickResults {
         }
 
         boolean higherIsBetter() {
-            return measure.equals(BenchWorkload.MB_PER_SECOND) || measure.equals(WarmClientWorkload.MILLION_RECORDS);
+            return measure.equals(BenchWorkload.MB_PER_SECOND);
         }
     }
 
@@ -68,10 +55,6 @@ final class QuickResults {
         }
     }
 
-    private static Map.Entry<List<String>, Double> aim(String name, String measure, double bound) {
-        return Map.entry(List.of(name, measure), bound);
-    }
-
     private void add(BenchCase each, PairedRuns pairs) {
         List<String> measures = each.workload().measures();
         IntStream.range(0, measures.size())
@@ -87,12 +70,12 @@ final class QuickResults {
         return figures;
     }
 
-    /** Returns every figure with its spread and its aims, and then the machines. */
+    /** Returns every figure with its spread and then the machines. */
     String table() {
         if (figures.isEmpty()) {
             return NONE;
         }
-        MarkdownTable table = new MarkdownTable("case", "work", "measure", "Rowlock", "Apache Kafka", "ratio", "aim");
+        MarkdownTable table = new MarkdownTable("case", "work", "measure", "Rowlock", "Apache Kafka", "ratio");
         for (Figure figure : figures) {
             BenchCase each = figure.benchCase();
             boolean first = figure.measure().equals(each.workload().measures().get(0));
@@ -102,8 +85,7 @@ final class QuickResults {
                     figure.measure(),
                     figure.ours().toString(),
                     figure.theirs().toString(),
-                    Spread.number(figure.ratio()),
-                    aims(figure));
+                    Spread.number(figure.ratio()));
         }
         StringBuilder text = new StringBuilder(table.toString());
         casesByConditions.forEach((conditions, names) -> text.append("\nMeasured on %s%s.\n"
@@ -111,56 +93,26 @@ final class QuickResults {
         return text.toString();
     }
 
-    /** Returns one row for each case, with the medians of its measures. */
+    /** Returns the medians of the README's rows. */
     String headline() {
         if (figures.isEmpty()) {
             return NONE;
         }
-        MarkdownTable table = new MarkdownTable("work", "CPU per GB", "throughput or latency");
+        MarkdownTable table = new MarkdownTable("work", "measure", "better is", "Rowlock", "Apache Kafka");
         figures.stream()
-                .collect(Collectors.groupingBy(Figure::benchCase, LinkedHashMap::new, Collectors.toList()))
-                .forEach((each, own) -> table.row(work(each), medians(own, true), medians(own, false)));
+                .filter(figure -> HEADLINE.contains(List.of(figure.benchCase().name(), figure.measure())))
+                .forEach(figure -> table.row(
+                        work(figure.benchCase()),
+                        figure.measure(),
+                        figure.higherIsBetter() ? "higher" : "lower",
+                        Spread.number(figure.ours().median()),
+                        Spread.number(figure.theirs().median())));
         return table.toString();
-    }
-
-    private static String medians(List<Figure> figures, boolean ofCpu) {
-        return figures.stream()
-                .filter(figure -> figure.measure().equals(WarmClientWorkload.TOTAL_CPU) == ofCpu)
-                .findFirst()
-                .map(figure -> "%s (%s)".formatted(Spread.number(figure.ratio()), withUnit(figure)))
-                .orElse("");
-    }
-
-    private static String withUnit(Figure figure) {
-        String value = Spread.number(figure.ours().median());
-        return switch (figure.measure()) {
-            case WarmClientWorkload.TOTAL_CPU -> value + " s";
-            case WarmClientWorkload.P99 -> "p99 of " + value + " ms";
-            case BenchWorkload.MB_PER_SECOND -> value + " MB/s";
-            default -> value + " " + figure.measure();
-        };
     }
 
     private static String work(BenchCase each) {
         return each.workload().title()
                 + (each.nodes() == 1 ? "" : ", 3 replicas on 3 nodes")
-                + (each.fsync() == FsyncMode.ROWLOCK ? "" : ", " + each.fsync());
-    }
-
-    private static String aims(Figure figure) {
-        List<String> key = List.of(figure.benchCase().name(), figure.measure());
-        return Stream.concat(
-                        Stream.ofNullable(RATIO_AIMS.get(key))
-                                .map(bound -> verdict("ratio", figure, figure.ratio(), bound)),
-                        Stream.ofNullable(VALUE_AIMS.get(key))
-                                .map(bound ->
-                                        verdict("Rowlock", figure, figure.ours().median(), bound)))
-                .collect(Collectors.joining("; "));
-    }
-
-    private static String verdict(String subject, Figure figure, double value, double bound) {
-        PerformanceGoal goal =
-                new PerformanceGoal(figure.benchCase(), figure.measure(), !figure.higherIsBetter(), bound);
-        return "%s %s: %s".formatted(subject, goal.limit(), goal.isMetBy(value) ? "**met**" : "missed");
+                + (each.fsync() == FsyncMode.SLOW ? ", 2 ms added to each sync" : "");
     }
 }

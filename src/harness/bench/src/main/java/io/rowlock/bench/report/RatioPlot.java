@@ -7,9 +7,12 @@ import java.util.Locale;
 final class RatioPlot {
     static final String TITLE = "Rowlock's results as ratios to Apache Kafka's";
 
-    private static final int WIDTH = 640;
-    private static final int LEFT = 280;
-    private static final int RIGHT = 590;
+    private static final String GREY = "#7d848c";
+    private static final String BLUE = "#2f81f7";
+    private static final String ORANGE = "#d9792b";
+    private static final int WIDTH = 720;
+    private static final int LEFT = 340;
+    private static final int RIGHT = 660;
     private static final int ROW = 20;
 
     private final StringBuilder elements = new StringBuilder();
@@ -30,23 +33,27 @@ final class RatioPlot {
         plot.group(
                 "higher is better",
                 figures.stream().filter(QuickResults.Figure::higherIsBetter).toList());
-        return Plot.document(WIDTH, plot.y, TITLE, plot.elements.toString().strip());
+        return """
+                <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %d %d" font-family="sans-serif" font-size="12" fill="none">
+                <title>%s</title>
+                %s</svg>
+                """.formatted(WIDTH, plot.y, TITLE, plot.elements);
     }
 
     private void group(String title, List<QuickResults.Figure> figures) {
         y += ROW;
         double kafka = LEFT + pixelsPerUnit;
-        text(LEFT - 8, "end", Plot.BLUE, "Rowlock, " + title);
-        text(kafka, "middle", Plot.ORANGE, "Apache Kafka = 1");
-        element("<path d='M%.1f %dv%d' stroke='%s'/>", kafka, y + 4, figures.size() * ROW + 4, Plot.ORANGE);
+        text(LEFT - 8, "end", BLUE, "Rowlock, " + title);
+        text(kafka, "middle", ORANGE, "Apache Kafka = 1");
+        element("<path d='M%.1f %dv%d' stroke='%s'/>", kafka, y + 4, figures.size() * ROW + 4, ORANGE);
         for (QuickResults.Figure figure : figures) {
             y += ROW;
             double width = figure.ratio() * pixelsPerUnit;
-            text(LEFT - 8, "end", Plot.GREY, figure.benchCase().name() + ": " + figure.measure());
+            text(LEFT - 8, "end", GREY, figure.benchCase().name() + ": " + figure.measure());
             element(
                     "<rect x='%d' y='%d' width='%.1f' height='13' fill='%s' fill-opacity='0.8'/>",
-                    LEFT, y - 11, width, Plot.BLUE);
-            text(WIDTH - 8, "end", Plot.GREY, Spread.number(figure.ratio()));
+                    LEFT, y - 11, width, BLUE);
+            text(WIDTH - 8, "end", GREY, Spread.number(figure.ratio()));
         }
         y += ROW;
     }

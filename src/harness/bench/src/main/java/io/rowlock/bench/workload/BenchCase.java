@@ -24,21 +24,28 @@ import java.util.stream.Stream;
 public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload workload, boolean floor) {
     private static final int KIB = 1_024;
 
-    /** The cases of {@code --quick}, which lead the docs. All but the last run both brokers at their defaults. */
+    /** The cases of {@code --quick}, which the docs show. Both brokers run at their defaults. */
     public static final List<BenchCase> QUICK = List.of(
             single("defaults-1k", FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 800_000)),
-            single("defaults-100b", FsyncMode.ROWLOCK, new StockProduceWorkload(100, 12, 4_000_000)),
             single("defaults-1000", FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 1_000, 500_000)),
             new BenchCase(
                     "defaults-replicated", 3, FsyncMode.ROWLOCK, new StockProduceWorkload(KIB, 12, 300_000), false),
             new BenchCase("defaults-latency", 3, FsyncMode.ROWLOCK, new LatencyWorkload(5_000, 12), false),
             single("defaults-consume", FsyncMode.ROWLOCK, new StockConsumeWorkload(KIB, 500_000, 5)),
-            single("defaults-peak", FsyncMode.ROWLOCK, new PeakWorkload(10_000_000)),
+            single("defaults-sustained", FsyncMode.ROWLOCK, new SustainedWorkload(KIB, 12, 10_000_000)),
             single("defaults-slow-sync", FsyncMode.SLOW, new StockProduceWorkload(KIB, 12, 500_000)),
-            single("unsynced-1k", FsyncMode.NEITHER, new StockProduceWorkload(KIB, 1, 600_000)));
+            new BenchCase(
+                    "defaults-replicated-slow-sync",
+                    3,
+                    FsyncMode.SLOW,
+                    new StockProduceWorkload(KIB, 12, 300_000),
+                    false));
 
-    /** The other cases, in the order of the full results. */
+    /** The other cases. */
     public static final List<BenchCase> FURTHER = List.of(
+            single("defaults-100b", FsyncMode.ROWLOCK, new StockProduceWorkload(100, 12, 4_000_000)),
+            single("defaults-peak", FsyncMode.ROWLOCK, new PeakWorkload(10_000_000)),
+            single("unsynced-1k", FsyncMode.NEITHER, new StockProduceWorkload(KIB, 1, 600_000)),
             produce("produce-1k", KIB, 1, 1_000_000, FsyncMode.NEITHER).withFloor(),
             produce("synced-against-unsynced", KIB, 1, 1_000_000, FsyncMode.ROWLOCK)
                     .withFloor(),
@@ -146,16 +153,6 @@ public record BenchCase(String name, int nodes, FsyncMode fsync, BenchWorkload w
                         workload.jvmOptions(),
                         BenchTarget.kafkaSupports(workload),
                         workload instanceof CommitWorkload);
-    }
-
-    /** Whether Rowlock has one more run, under the profiler. */
-    public boolean isProfiled() {
-        return floor || workload instanceof CommitWorkload;
-    }
-
-    /** Returns the series name under which the profile is stored. */
-    public String profileSeries() {
-        return name + " profile";
     }
 
     /** Returns the title for tables. */

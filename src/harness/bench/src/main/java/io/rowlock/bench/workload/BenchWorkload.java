@@ -35,6 +35,11 @@ public interface BenchWorkload {
      */
     double[] run(BenchTarget target, String topic, double scale);
 
+    /** The share of the work that a warm-up run does. */
+    default double warmUpShare() {
+        return 1;
+    }
+
     /** Whether all runs of a case share one topic, which is then prepared once. */
     default boolean reusesTopic() {
         return false;

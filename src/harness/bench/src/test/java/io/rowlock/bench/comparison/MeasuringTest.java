@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MeasuringTest {
@@ -111,13 +112,14 @@ class MeasuringTest {
     @Test
     void sampleCountsForItsFirstMatchingCategory() {
         String socket = "sun/nio/ch/SocketChannelImpl.write";
-        assertThat(CpuCategory.samples(List.of(
-                        "java/lang/Thread.run;org/postgresql/core/PGStream.flush;" + socket + " 2",
-                        "java/lang/Thread.run;" + socket + " 3",
-                        "java/lang/Thread.run;sun/nio/ch/FileChannelImpl.force 5",
-                        "java/lang/Thread.run;itable stub 7",
-                        "VMThread::run 11")))
-                .containsExactly(0, 2, 5, 3, 0, 0, 7, 11);
+        assertThat(Stream.of(
+                                "java/lang/Thread.run;org/postgresql/core/PGStream.flush;" + socket,
+                                "java/lang/Thread.run;" + socket,
+                                "java/lang/Thread.run;sun/nio/ch/FileChannelImpl.force",
+                                "java/lang/Thread.run;itable stub",
+                                "VMThread::run")
+                        .map(stack -> CpuCategory.of(stack).title()))
+                .containsExactly("SQL", "sockets", "syncs", "other Java", "rest of the JVM");
     }
 
     @Test

@@ -2,14 +2,9 @@ package io.rowlock.bench.micro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.bench.report.HotPathTable;
 import io.rowlock.protocol.record.BatchValidation.Valid;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class HotPathBenchmarkTest {
     private final HotPathBenchmark pieces = new HotPathBenchmark();
@@ -41,18 +36,5 @@ class HotPathBenchmarkTest {
         } finally {
             full.remove();
         }
-    }
-
-    @Test
-    void tableShowsTimeAndAllocation(@TempDir Path directory) throws IOException {
-        Path csv = directory.resolve("pieces.csv");
-        assertThat(HotPathTable.of(csv)).isEmpty();
-        Files.write(
-                csv,
-                List.of(
-                        "\"Benchmark\",\"Mode\",\"Threads\",\"Samples\",\"Score\",\"Score Error (99.9%)\",\"Unit\"",
-                        "\"io.rowlock.bench.micro.HotPathBenchmark.append\",\"avgt\",1,10,17621.6,1200,\"ns/op\"",
-                        "\"io.rowlock.bench.micro.HotPathBenchmark.append:gc.alloc.rate.norm\",\"avgt\",1,10,618.4,1.5,\"B/op\""));
-        assertThat(HotPathTable.of(csv)).endsWith("| --- |\n| append | 17.62 ± 1.20 | 618 |\n");
     }
 }

@@ -41,22 +41,6 @@ class ResultsPageTest {
     }
 
     @Test
-    void goalIsMetMissedOrBeyondTheFloor() {
-        FinishedRuns finished = FinishedRuns.inMemory();
-        finished.add(Side.LEFT.of("synced-against-synced"), PairedRuns.withScale(1, 4, 430));
-        finished.add(Side.RIGHT.of("synced-against-synced"), PairedRuns.withScale(1, 10, 100));
-        finished.add(Side.FLOOR.of("synced-against-synced"), PairedRuns.withScale(1, 3, 440));
-        finished.add(Side.LEFT.of("commit-1"), PairedRuns.withScale(1, 0, 0, 0, 0.4));
-        finished.add(Side.RIGHT.of("commit-1"), PairedRuns.withScale(1, 0, 0, 0, Double.NaN));
-        finished.add(Side.FLOOR.of("commit-1"), PairedRuns.withScale(1, 0, 0, 0, 0.5));
-
-        assertThat(PerformanceGoal.table(finished))
-                .contains("| ≤ 0.3 | 0.40 | 0.30 | no |")
-                .contains("| ≥ 4 | 4.30 | 4.40 | **yes** |")
-                .contains("| ≥ 0.6 | 0.40 | 0.50 | no, nor by the floor |");
-    }
-
-    @Test
     void quickCasesLeadThePageAndTheReadmeWithTheirMachine() {
         FinishedRuns finished = FinishedRuns.inMemory();
         finished.note("machine 1");
@@ -72,39 +56,9 @@ class ResultsPageTest {
                 .forEach((file, text) -> files.put(file.toFile().getName(), text));
 
         assertThat(files.get("benchmarks.md"))
-                .contains("| 0.50 | ratio ≤ 0.8: **met** |", "| 0.90 | ratio ≥ 0.95: missed |")
-                .contains("| 0.75 | ratio ≤ 1: **met**; Rowlock ≤ 10: missed |", "Measured on machine 2;");
-        assertThat(files.get("README.md")).contains("| 0.50 (1.00 s) | 0.90 (180 MB/s) |", "0.75 (p99 of 12.0 ms)");
+                .contains("| 180 (180 to 180) | 200 (200 to 200) | 0.90 |", "Measured on machine 2;")
+                .doesNotContain("machine 1");
+        assertThat(files.get("README.md")).contains("| higher | 180 | 200 |", "| lower | 12.0 | 16.0 |");
         assertThat(files.get("defaults.svg")).contains("defaults-1k: CPU, s per GB", ">0.90<");
-        assertThat(files.get("results.md")).contains("machine 1.").doesNotContain("machine 2");
-    }
-
-    @Test
-    void aCurveIsOfOneScale() {
-        FinishedRuns finished = FinishedRuns.inMemory();
-        add(finished, 0.3, 5, 9);
-        add(finished, 1, 4, 8);
-        finished.add(Side.LEFT.of("produce-1k-12"), PairedRuns.withScale(0.3, 2));
-        finished.add(Side.RIGHT.of("produce-1k-12"), PairedRuns.withScale(0.3, 3));
-
-        assertThat(Curve.ALL.get(0).points(finished))
-                .extracting(point -> point.left().median())
-                .containsExactly(5.0, 2.0);
-    }
-
-    @Test
-    void curvePointsAreSortedAndDistinct() {
-        FinishedRuns finished = FinishedRuns.inMemory();
-        for (BenchCase each : BenchCase.ALL) {
-            finished.add(Side.LEFT.of(each.name()), PairedRuns.withScale(1, 2));
-            finished.add(Side.RIGHT.of(each.name()), PairedRuns.withScale(1, 3));
-        }
-        for (Curve curve : Curve.ALL) {
-            assertThat(curve.points(finished)).as(curve.name()).hasSizeGreaterThan(2);
-            assertThat(curve.points(finished))
-                    .extracting(Plot.Point::x)
-                    .isSorted()
-                    .doesNotHaveDuplicates();
-        }
     }
 }

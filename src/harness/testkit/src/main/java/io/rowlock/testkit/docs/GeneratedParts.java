@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,6 +48,16 @@ public final class GeneratedParts {
             throw new AssertionError(this.page + " has " + found + " parts, but there are " + parts.keySet());
         }
         return matcher.appendTail(page).toString();
+    }
+
+    /** The page with one part replaced, and its other parts unchanged. */
+    public String with(String name, String part) {
+        Map<String, String> parts = new HashMap<>();
+        PART.matcher(text)
+                .results()
+                .forEach(found -> parts.put(found.group(2), text.substring(found.end(1), found.start(3))));
+        parts.put(name, part);
+        return with(parts);
     }
 
     public void write(String newText) {
