@@ -36,14 +36,14 @@ public record ComparisonOptions(
 
               --cases a,b     which rows (default: all):
             %s
-              --quick         only the cases that the docs show; implies --anew
+              --quick         only the cases that the docs show; implies --remeasure
               --pairs n       measured runs of each, after a warm-up (default 5)
               --scale x       multiplies the number of records (default 1)
               --file path     stores finished runs, so that the same command resumes after an interruption
               --docs          stores them in docs/benchmarks, and generates the table and the plot of the docs from all stored runs;
                               with --pairs 0 it measures nothing. As the last argument of another benchmark, it
                               writes that benchmark's table to the docs
-              --anew          first discards the stored runs of these cases at this scale; use it after a code change
+              --remeasure     first discards the stored runs of these cases at this scale; use it after a code change
               --self-check    Apache Kafka against itself, to see the noise
             """.formatted(BenchCase.ALL.stream()
             .map(each -> "                  %-26s %s".formatted(each.name(), each.title()))
@@ -56,7 +56,7 @@ public record ComparisonOptions(
         double scale = 1;
         Path file = null;
         boolean docs = false;
-        boolean anew = false;
+        boolean remeasure = false;
         boolean selfCheck = false;
         Deque<String> left = new ArrayDeque<>(List.of(arguments));
         while (!left.isEmpty()) {
@@ -71,19 +71,19 @@ public record ComparisonOptions(
                     file = ResultsPage.RUNS;
                 }
                 case "--quick" -> quick = true;
-                case "--anew" -> anew = true;
+                case "--remeasure", "--anew" -> remeasure = true;
                 case "--self-check" -> selfCheck = true;
                 default -> throw new UsageException("unknown option " + option);
             }
         }
-        if (anew && pairs == 0) {
+        if (remeasure && pairs == 0) {
             throw new UsageException(
-                    "--anew with --pairs 0 would discard runs and measure none. Remove one of the options");
+                    "--remeasure with --pairs 0 would discard runs and measure none. Remove one of the options");
         }
         if (cases == null) {
             cases = quick ? BenchCase.QUICK : BenchCase.ALL;
         }
-        return new ComparisonOptions(cases, pairs, scale, file, docs, anew || (quick && pairs > 0), selfCheck);
+        return new ComparisonOptions(cases, pairs, scale, file, docs, remeasure || (quick && pairs > 0), selfCheck);
     }
 
     static List<BenchCase> casesNamed(String names) {

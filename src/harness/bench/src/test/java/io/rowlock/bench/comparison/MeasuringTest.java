@@ -173,6 +173,7 @@ class MeasuringTest {
 
         assertThat(options.cases()).isEqualTo(BenchCase.QUICK).noneMatch(BenchCase::floor);
         assertThat(options.discardsRuns()).isTrue();
+        assertThat(ComparisonOptions.parse("--remeasure").discardsRuns()).isTrue();
         assertThat(ComparisonOptions.parse("--quick", "--pairs", "0").discardsRuns())
                 .isFalse();
     }
