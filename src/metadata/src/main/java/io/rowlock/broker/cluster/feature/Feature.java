@@ -27,7 +27,9 @@ public enum Feature {
     /** Kafka's feature. Level 1 allows share groups (KIP-932), and level 2 their dead-letter topics (KIP-1191). */
     SHARE_GROUPS("share.version", 2),
     /** Kafka's feature. Level 1 allows streams groups (KIP-1071). */
-    STREAMS_GROUPS("streams.version", 1);
+    STREAMS_GROUPS("streams.version", 1),
+    /** Level 1 allows cluster links and sealed topics. Release 80f7a89e would not keep their topics read-only. */
+    LINKS("rowlock.link.version", 1);
 
     private final String featureName;
     private final int maxLevel;

@@ -1,0 +1,180 @@
+package io.rowlock.broker.link.source;
+
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.protocol.message.MetadataRequest;
+import io.rowlock.protocol.message.MetadataResponse;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.async.Stages;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import io.rowlock.broker.link.source.SourceConnection.Address;
+import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
+
+/**
+ * The connections of one link on one node to its source. It sends each request once, and the caller retries. Every failure is a
+ * {@link LinkException}. Results complete on any thread. Thread-safe and non-blocking.
+ */
+public final class SourceCluster {
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final int ADDRESSES_MAX = 100;
+
+    /** Fetches have their own connections, because they wait for records and responses arrive in order. */
+    private record Route(Address address, boolean fetches) {}
+
+    private final PeerNetwork network;
+    private final List<Address> bootstrap;
+    private final @Nullable String clusterId;
+
+    // Guarded by this object's lock.
+    private final Map<Route, CompletionStage<SourceConnection>> connections = new LinkedHashMap<>();
+    private final Map<Integer, Address> brokers = new TreeMap<>();
+    private int cursor;
+    private boolean closed;
+
+    /**
+     * @param servers the bootstrap addresses, separated by commas
+     * @param clusterId the cluster that they must lead to, or null for any
+     * @throws LinkException if an address is invalid
+     */
+    public SourceCluster(PeerNetwork network, String servers, @Nullable String clusterId) {
+        this.network = network;
+        this.bootstrap =
+                Arrays.stream(servers.split(",", -1)).map(SourceCluster::parse).toList();
+        this.clusterId = clusterId;
+        if (bootstrap.size() > ADDRESSES_MAX) {
+            throw LinkException.invalid("a source has at most " + ADDRESSES_MAX + " addresses");
+        }
+    }
+
+    private static Address parse(String server) {
+        String text = server.strip().replaceFirst("^[A-Za-z_]+://", "");
+        int colon = text.lastIndexOf(':');
+        String host = colon < 0 ? "" : text.substring(0, colon).replaceAll("^\\[|]$", "");
+        String port = text.substring(colon + 1);
+        if (!host.matches("[\\w.:%-]{1,253}") || !port.matches("[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
+            // The text is not repeated, because it may be a URL with a password.
+            throw LinkException.invalid("each address of the source must be HOST:PORT, such as kafka-1:9092");
+        }
+        return new Address(host, Integer.parseInt(port));
+    }
+
+    /**
+     * Reads the metadata of topics, and learns the brokers' addresses from it. Creates no topic.
+     *
+     * @param topics null for all that the link's user may describe
+     */
+    public CompletionStage<MetadataResponse> metadata(@Nullable Collection<String> topics) {
+        MetadataRequest request = new MetadataRequest()
+                .setAllowAutoTopicCreation(false)
+                .setTopics(
+                        topics == null
+                                ? null
+                                : topics.stream()
+                                        .map(name -> new MetadataRequestTopic().setName(name))
+                                        .toList());
+        return sendToAny(SourceRequest.of(request, 7, 12, MetadataResponse.class))
+                .thenApply(this::learn);
+    }
+
+    private synchronized MetadataResponse learn(MetadataResponse response) {
+        if (clusterId != null && !clusterId.equals(Objects.requireNonNullElse(response.clusterId(), ""))) {
+            cursor++;
+            throw LinkException.invalid("the source's address leads to the cluster " + response.clusterId()
+                    + ", but the link was created for " + clusterId + ". Correct the address with rowlock link alter");
+        }
+        brokers.clear();
+        response.brokers().forEach(broker -> brokers.put(broker.nodeId(), new Address(broker.host(), broker.port())));
+        return response;
+    }
+
+    /** The brokers in the last {@link #metadata}. */
+    public synchronized List<Integer> brokers() {
+        return List.copyOf(brokers.keySet());
+    }
+
+    /** Sends a request to one broker after the other, until one responds. */
+    public <R extends ApiMessage> CompletionStage<R> sendToAny(SourceRequest<R> request) {
+        List<Address> candidates;
+        synchronized (this) {
+            candidates = new ArrayList<>(Stream.concat(bootstrap.stream(), brokers.values().stream())
+                    .distinct()
+                    .toList());
+            Collections.rotate(candidates, -Math.floorMod(cursor, candidates.size()));
+        }
+        CompletionStage<R> response = send(new Route(candidates.get(0), false), request);
+        for (Address next : candidates.subList(1, candidates.size())) {
+            response = response.exceptionallyCompose(failure -> {
+                synchronized (this) {
+                    cursor++;
+                }
+                return send(new Route(next, false), request);
+            });
+        }
+        return response;
+    }
+
+    /** Sends a request to a broker of the last {@link #metadata}. */
+    public <R extends ApiMessage> CompletionStage<R> send(int broker, SourceRequest<R> request) {
+        Address address;
+        synchronized (this) {
+            address = brokers.get(broker);
+        }
+        return address == null
+                ? CompletableFuture.failedFuture(LinkException.unavailable("broker " + broker + " of the source is down"))
+                : send(new Route(address, request.api() == ApiKey.FETCH), request);
+    }
+
+    private <R extends ApiMessage> CompletionStage<R> send(Route route, SourceRequest<R> request) {
+        return connection(route)
+                .thenCompose(open -> open.send(request, REQUEST_TIMEOUT))
+                .exceptionally(failure -> {
+                    throw Stages.cause(failure) instanceof LinkException known
+                            ? known
+                            : LinkException.unavailable("cannot use the source at " + route.address() + ": "
+                                    + LinkException.describe(failure)
+                                    + ". Check the address, security.protocol and the credentials");
+                });
+    }
+
+    private synchronized CompletionStage<SourceConnection> connection(Route route) {
+        if (closed) {
+            return CompletableFuture.failedFuture(LinkException.unavailable("the link has changed or stopped"));
+        }
+        CompletionStage<SourceConnection> known = connections.get(route);
+        if (known != null) {
+            return known;
+        }
+        CompletionStage<SourceConnection> opening = Stages.call(() -> SourceConnection.open(network, route.address()));
+        connections.put(route, opening);
+        opening.thenCompose(open -> open.connection().closed()).whenComplete((done, failure) -> forget(route, opening));
+        return opening;
+    }
+
+    private synchronized void forget(Route route, CompletionStage<SourceConnection> connection) {
+        connections.remove(route, connection);
+    }
+
+    /** Closes all connections, and fails later requests. */
+    public void close() {
+        List<CompletionStage<SourceConnection>> all;
+        synchronized (this) {
+            closed = true;
+            all = List.copyOf(connections.values());
+        }
+        all.forEach(each -> each.thenAccept(open -> open.connection().close()));
+    }
+}

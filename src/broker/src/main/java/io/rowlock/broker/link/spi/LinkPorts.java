@@ -1,0 +1,30 @@
+package io.rowlock.broker.link.spi;
+
+import java.util.List;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.broker.link.source.SourceNetworks;
+
+/**
+ * The adapters that links run on.
+ *
+ * @param copiers in addition to the engine's own
+ */
+public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<MetadataCopier> copiers) {
+
+    public LinkPorts {
+        copiers = List.copyOf(copiers);
+    }
+
+    /** For a broker that has no client library, and so reaches only sources without TLS and SASL. */
+    public static LinkPorts plaintext(PeerNetwork network) {
+        return new LinkPorts(
+                security -> {
+                    if (!security.getOrDefault("security.protocol", "PLAINTEXT").equalsIgnoreCase("PLAINTEXT")) {
+                        throw new IllegalArgumentException("an embedded broker links only to PLAINTEXT listeners");
+                    }
+                    return network;
+                },
+                LinkReportStore.NONE,
+                List.of());
+    }
+}

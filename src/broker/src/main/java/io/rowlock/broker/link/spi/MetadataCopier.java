@@ -1,0 +1,46 @@
+package io.rowlock.broker.link.spi;
+
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.link.source.LinkException;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.Set;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+
+/**
+ * Copies one kind of a source's metadata, such as ACLs or schemas. A link's coordinator calls it. Two nodes may act as the coordinator
+ * for a moment, so a copy must be idempotent. Thread-safe and non-blocking.
+ */
+public interface MetadataCopier {
+
+    /**
+     * One link, as a copier sees it.
+     *
+     * @param topics whether the link selects a topic name
+     * @param topicNames the selected topics that the source has
+     * @param groups whether the link selects a group
+     */
+    record Scope(
+            LinkDefinition link,
+            SourceCluster source,
+            Predicate<String> topics,
+            Set<String> topicNames,
+            Predicate<String> groups) {}
+
+    /** Names the kind in a link's problems, such as "ACLs". */
+    String subject();
+
+    /** Whether copied group offsets wait for a successful copy, because consumers could not read the records without it. */
+    boolean precedesOffsets();
+
+    /** Says what cannot be carried over. Changes nothing. The link may not exist yet. Fails like {@link #copy}. */
+    CompletionStage<List<LinkFinding>> check(Scope scope);
+
+    /**
+     * Completes when this cluster has what the source had at the time of the call, or at once if the link does not copy this kind.
+     * Fails with a {@link LinkException}. It is called about every 5 s, so it must be cheap when nothing has changed.
+     */
+    CompletionStage<Void> copy(Scope scope);
+}

@@ -1,0 +1,5 @@
+/** What the engine needs from a node to run links. */
+@NullMarked
+package io.rowlock.broker.link.spi;
+
+import org.jspecify.annotations.NullMarked;

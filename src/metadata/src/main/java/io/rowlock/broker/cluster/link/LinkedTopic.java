@@ -1,0 +1,133 @@
+package io.rowlock.broker.cluster.link;
+
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The state of a topic that a link copies, or has copied. It is stored among the topic's configs, where clients can neither see nor
+ * change it. A topic is therefore read-only from the transaction that creates it, and a restore never separates it from this state.
+ *
+ * @param copyId random, and repeated by the promotion boundary in each log. It tells that boundary from the copied ones of earlier
+ *     promotions
+ * @param sourceTopicId zero if the source has no topic ids
+ * @param copiedEnds the offset at which copying ended, by partition index. Empty until the topic {@linkplain State#isFinal is final}
+ * @param boundaries the offset of each boundary. Abort markers precede it if it is above the copied end
+ */
+public record LinkedTopic(
+        String link, UUID copyId, UUID sourceTopicId, State state, List<Long> copiedEnds, List<Long> boundaries) {
+
+    private static final String PREFIX = "rowlock.link.";
+    private static final String LINK = PREFIX + "name";
+    private static final String COPY_ID = PREFIX + "copy.id";
+    private static final String SOURCE_TOPIC_ID = PREFIX + "source.topic.id";
+    private static final String STATE = PREFIX + "state";
+    private static final String COPIED_ENDS = PREFIX + "copied.ends";
+    private static final String BOUNDARIES = PREFIX + "boundaries";
+    private static final String SEALED = PREFIX + "sealed";
+
+    /** A topic only moves forward: from copying, through a state in which leaders write the boundary, to a final state. */
+    public enum State {
+        COPYING,
+        PROMOTING,
+        FAILING_OVER,
+        PROMOTED,
+        FAILED_OVER;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /** Whether every partition has committed its boundary. */
+        public boolean isFinal() {
+            return this == PROMOTED || this == FAILED_OVER;
+        }
+    }
+
+    public LinkedTopic {
+        copiedEnds = List.copyOf(copiedEnds);
+        boundaries = List.copyOf(boundaries);
+    }
+
+    public static LinkedTopic copying(String link, UUID copyId, UUID sourceTopicId) {
+        return new LinkedTopic(link, copyId, sourceTopicId, State.COPYING, List.of(), List.of());
+    }
+
+    /** Null for a topic that was never linked. */
+    public static @Nullable LinkedTopic of(Map<String, String> configs) {
+        String link = configs.get(LINK);
+        return link == null
+                ? null
+                : new LinkedTopic(
+                        link,
+                        UUID.fromString(configs.get(COPY_ID)),
+                        UUID.fromString(configs.get(SOURCE_TOPIC_ID)),
+                        State.valueOf(Objects.requireNonNull(configs.get(STATE))
+                                .toUpperCase(Locale.ROOT)
+                                .replace('-', '_')),
+                        offsets(configs.get(COPIED_ENDS)),
+                        offsets(configs.get(BOUNDARIES)));
+    }
+
+    private static List<Long> offsets(@Nullable String list) {
+        return list == null
+                ? List.of()
+                : Arrays.stream(list.split(",")).map(Long::valueOf).toList();
+    }
+
+    public LinkedTopic with(State next) {
+        return new LinkedTopic(link, copyId, sourceTopicId, next, copiedEnds, boundaries);
+    }
+
+    /** Returns {@code configs} with this state, and without a seal. */
+    public Map<String, String> addTo(Map<String, String> configs) {
+        Map<String, String> next = settingsOf(configs);
+        next.put(LINK, link);
+        next.put(COPY_ID, copyId.toString());
+        next.put(SOURCE_TOPIC_ID, sourceTopicId.toString());
+        next.put(STATE, state.label());
+        if (!boundaries.isEmpty()) {
+            next.put(COPIED_ENDS, copiedEnds.stream().map(String::valueOf).collect(Collectors.joining(",")));
+            next.put(BOUNDARIES, boundaries.stream().map(String::valueOf).collect(Collectors.joining(",")));
+        }
+        return next;
+    }
+
+    /** Whether the topic is linked, and its promotion is not complete. */
+    public static boolean isLinked(Map<String, String> configs) {
+        String state = configs.get(STATE);
+        return state != null && !state.equals(State.PROMOTED.label()) && !state.equals(State.FAILED_OVER.label());
+    }
+
+    /** Whether an operator has stopped the writes to the topic, so that another cluster can promote its copy. */
+    public static boolean isSealed(Map<String, String> configs) {
+        return configs.containsKey(SEALED);
+    }
+
+    public static Map<String, String> withSeal(Map<String, String> configs, boolean sealed) {
+        Map<String, String> next = new TreeMap<>(configs);
+        next.compute(SEALED, (name, before) -> sealed ? "true" : null);
+        return next;
+    }
+
+    /** A modifiable copy of the configs that are Kafka's topic settings. */
+    public static Map<String, String> settingsOf(Map<String, String> configs) {
+        Map<String, String> settings = new TreeMap<>(configs);
+        settings.keySet().removeIf(name -> name.startsWith(PREFIX));
+        return settings;
+    }
+
+    /** Returns {@code configs} with other topic settings, and with its link state and seal unchanged. */
+    public static Map<String, String> withSettings(Map<String, String> configs, Map<String, String> settings) {
+        Map<String, String> next = new TreeMap<>(configs);
+        next.keySet().removeIf(name -> !name.startsWith(PREFIX));
+        next.putAll(settings);
+        return next;
+    }
+}
