@@ -1,5 +1,7 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.link.spi.LinkPorts;
+import io.rowlock.broker.assembly.LinkAssembly;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
@@ -84,6 +86,7 @@ public final class Broker {
     private final SecurityAssembly security;
     private final CoordinatorAssembly coordinators;
     private final OutboxAssembly outbox;
+    private final LinkAssembly links;
     private final GatewayAssembly gateway;
     private final ReplicationAssembly replication;
     private final List<FeatureAssembly> features;
@@ -170,6 +173,7 @@ public final class Broker {
         this.security = new SecurityAssembly(context);
         this.coordinators = new CoordinatorAssembly(context);
         this.outbox = new OutboxAssembly(context, autoCreation);
+        this.links = new LinkAssembly(context, coordinators);
         this.gateway = new GatewayAssembly(context, security);
         this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
         this.features = List.of(
@@ -181,6 +185,7 @@ public final class Broker {
                 new ShareAssembly(context, coordinators, autoCreation),
                 security,
                 outbox,
+                links,
                 gateway,
                 replication);
         this.stats = new NodeStats(
@@ -286,6 +291,11 @@ public final class Broker {
         return coordinators.start(brokerEpoch, mayFence, this::mayBeFenced);
     }
 
+    /** Starts the cluster links. Call it once, after {@link #startGroups}. Until then, their requests get a retriable error. */
+    public void startLinks(LinkPorts ports) {
+        links.start(ports);
+    }
+
     /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the thread. */
     public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread) {
         return outbox.newRelay(name, source, thread);
@@ -374,6 +384,7 @@ public final class Broker {
         if (tasks != null) {
             tasks.stop();
         }
+        links.stop();
         coordinators.close();
         context.peers().close();
         replication.stop();

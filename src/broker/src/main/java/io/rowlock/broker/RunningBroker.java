@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
@@ -65,6 +66,8 @@ public final class RunningBroker {
     /** How long the start waits for groups to load. */
     private static final Duration GROUP_LOAD_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final int LINK_RESPONSE_BYTES_MAX = 100 << 20;
+
     /** Syncs wait for the disk, not for a CPU, and a disk handles several at once. */
     private static final int SYNC_THREADS = 16;
 
@@ -91,6 +94,7 @@ public final class RunningBroker {
     private final BrokerHealth health;
     private final List<KafkaListener> peerListeners = new CopyOnWriteArrayList<>();
     private final PeerReachability reachability;
+    private final PeerNetwork linkNetwork;
     private @Nullable IsolationMonitor isolationMonitor;
 
     private RunningBroker(
@@ -108,6 +112,7 @@ public final class RunningBroker {
                 dependencies.stores(),
                 dependencies.metadata(),
                 BrokerLease.of(dependencies.membership()));
+        this.linkNetwork = new TcpPeerNetwork(dependencies.vertx(), ports.clock(), LINK_RESPONSE_BYTES_MAX, "rowlock-link");
         this.relays = new RunningRelays(broker, RunningBroker::uncaught);
         this.reachability = new PeerReachability(
                 config.nodeId(),
@@ -158,6 +163,16 @@ public final class RunningBroker {
      */
     public void attachOutbox(String name, OutboxSource source) {
         relays.attach(name, source);
+    }
+
+    /** Runs the cluster's links from now on. Call it, or {@link #startLinks()}, once. */
+    public void startLinks(LinkPorts ports) {
+        broker.startLinks(ports);
+    }
+
+    /** Runs links without TLS, SASL, schemas and SQL views. */
+    public void startLinks() {
+        startLinks(LinkPorts.plaintext(linkNetwork));
     }
 
     /** Reads the metrics of any node. */

@@ -146,6 +146,7 @@ final class BrokerRuntime implements AutoCloseable {
                 List.of(),
                 listeners());
         parts.add(started::stop);
+        started.startLinks();
         return started;
     }
 

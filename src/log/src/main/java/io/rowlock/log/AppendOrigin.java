@@ -5,5 +5,7 @@ public enum AppendOrigin {
     /** A producer: epochs and sequences are checked. */
     CLIENT,
     /** A coordinator's marker or record: epochs are checked, sequences are not. */
-    COORDINATOR
+    COORDINATOR,
+    /** A link: any number of batches that have their offsets and leader epoch. No producer state is checked. */
+    LINK
 }

@@ -91,6 +91,10 @@ final class LogAppender {
     /** As {@link PartitionLog#stage}. */
     StageResult stage(ByteBuf batchBytes, int leaderEpoch, AppendOrigin origin) {
         RecordBatch batch = new RecordBatch(batchBytes);
+        if (origin == AppendOrigin.LINK) {
+            stageAssigned(batchBytes);
+            return new Staged(batch.baseOffset(), contents.nextOffset() - 1, RecordBatch.NO_TIMESTAMP);
+        }
         if (batch.hasProducerId()) {
             StageResult result = producers.check(batch, origin);
             if (result != null) {

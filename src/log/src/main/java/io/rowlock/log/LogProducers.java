@@ -1,5 +1,6 @@
 package io.rowlock.log;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.log.producer.ProducerState;
 import io.rowlock.ports.Clock;
@@ -48,6 +49,11 @@ public final class LogProducers {
     /** The producers that have an open transaction, by its first offset. */
     public List<ActiveProducer> openTransactions() {
         return producers.withOpenTransaction();
+    }
+
+    /** The log's last boundary, which may only be staged. Null if there never was one. */
+    public @Nullable LinkBoundary boundary() {
+        return producers.boundary();
     }
 
     /** The number of producers in the producer state. */

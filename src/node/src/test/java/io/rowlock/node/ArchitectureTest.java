@@ -122,7 +122,7 @@ class ArchitectureTest {
             .layer("wire")
             .definedBy("io.rowlock.broker.wire..", "io.rowlock.broker.gateway..")
             .layer("api")
-            .definedBy("io.rowlock.broker.api..", "io.rowlock.broker.outbox..")
+            .definedBy("io.rowlock.broker.api..", "io.rowlock.broker.outbox..", "io.rowlock.broker.link..")
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",

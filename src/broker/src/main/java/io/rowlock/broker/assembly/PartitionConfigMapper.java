@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicSettings;
@@ -41,8 +42,10 @@ final class PartitionConfigMapper {
                         settings.compression()),
                 settings.minInsyncReplicas(),
                 FlushPolicy.of(durability, settings.flushMessages(), settings.flushMs()),
-                logConfig(settings),
-                compaction(settings));
+                logConfig(settings, LinkedTopic.isLinked(topic.configs())),
+                compaction(settings),
+                LinkedTopic.of(topic.configs()),
+                LinkedTopic.isSealed(topic.configs()));
     }
 
     private static @Nullable CompactionConfig compaction(TopicSettings settings) {
@@ -62,7 +65,8 @@ final class PartitionConfigMapper {
                 : settings.segmentMs();
     }
 
-    private static LogConfig logConfig(TopicSettings settings) {
+    /** @param linked whether the log start offset follows a source, instead of retention and DeleteRecords */
+    private static LogConfig logConfig(TopicSettings settings, boolean linked) {
         return new LogConfig(
                 settings.segmentBytes(),
                 segmentMs(settings),
@@ -71,7 +75,7 @@ final class PartitionConfigMapper {
                 settings.segmentIndexBytes(),
                 settings.messageTimestampType(),
                 new RetentionConfig(
-                        settings.cleanupDelete(),
+                        settings.cleanupDelete() && !linked,
                         settings.retentionMs(),
                         settings.retentionBytes(),
                         settings.fileDeleteDelayMs()));

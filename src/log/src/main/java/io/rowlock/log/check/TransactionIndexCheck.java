@@ -1,5 +1,6 @@
 package io.rowlock.log.check;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.log.transaction.TransactionIndexEntries;
@@ -33,6 +34,9 @@ final class TransactionIndexCheck {
 
     /** Takes a complete batch. */
     void batch(RecordBatch batch) {
+        if (LinkBoundary.mayBe(batch)) {
+            open.clear();
+        }
         if (problem != null || !batch.isTransactional()) {
             return;
         }

@@ -1,5 +1,6 @@
 package io.rowlock.log.compaction;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.producer.ProducerLastBatch;
 import io.rowlock.protocol.record.RecordBatch;
@@ -76,6 +77,11 @@ public final class BatchFilter {
         beginsEpoch = batch.partitionLeaderEpoch() != leaderEpoch;
         leaderEpoch = batch.partitionLeaderEpoch();
         endsSnapshotTransaction = batch.isControl() && openInSnapshot.remove(batch.producerId());
+        if (LinkBoundary.mayBe(batch)) {
+            // A replica that is rebuilt later must still see where the source's producers end.
+            withRecords.clear();
+            return Decision.KEEP;
+        }
         if (batch.isControl()) {
             return decideMarker(batch);
         }

@@ -1,5 +1,6 @@
 package io.rowlock.log.compaction;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.protocol.record.RecordBatch;
 import java.util.HashMap;
@@ -30,6 +31,9 @@ public final class TransactionOutcomes {
 
     /** Records a control batch. {@code key} holds the version and the type (KIP-98), and is null for an empty batch. */
     public void onControlBatch(RecordBatch batch, @Nullable ByteBuf key) {
+        if (LinkBoundary.mayBe(batch)) {
+            open.clear();
+        }
         Long first = open.remove(batch.producerId());
         boolean abort = key != null
                 && key.readableBytes() >= 2 * Short.BYTES

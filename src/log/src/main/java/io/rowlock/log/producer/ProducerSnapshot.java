@@ -1,5 +1,7 @@
 package io.rowlock.log.producer;
 
+import java.util.UUID;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.producer.ProducerEntry.AppendedBatch;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each producer's earlier batches follow the part that Kafka reads, under the same checksum. Without them, a retry
  * of such a batch after a crash would be rejected, and Kafka's producer would resend it as a new batch. The unreplicated
- * transactions come last, if there are any.
+ * transactions follow, if there are any, and then the log's last {@link LinkBoundary}.
  */
 public final class ProducerSnapshot {
 
@@ -33,12 +35,17 @@ public final class ProducerSnapshot {
 
     private static final int RANGE_BYTES = 8 + 8;
 
+    /** Precedes the boundary, in the place of a range's first offset. */
+    private static final long BOUNDARY_TAG = -1;
+
+    private static final int BOUNDARY_BYTES = 5 * 8;
+
     private ProducerSnapshot() {}
 
     /** The state in a snapshot. */
-    record Content(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated) {}
+    record Content(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated, @Nullable LinkBoundary boundary) {}
 
-    static byte[] encode(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated) {
+    static byte[] encode(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated, @Nullable LinkBoundary boundary) {
         int earlier = producers.values().stream()
                 .mapToInt(entry -> entry.earlierBatches().size())
                 .sum();
@@ -46,7 +53,7 @@ public final class ProducerSnapshot {
                 + producers.size() * (ENTRY_BYTES + 1)
                 + 2
                 + earlier * EARLIER_BATCH_BYTES
-                + unreplicated.size() * RANGE_BYTES);
+                + unreplicated.size() * RANGE_BYTES + (boundary == null ? 0 : BOUNDARY_BYTES));
         bytes.putShort(VERSION).putInt(0).putInt(producers.size());
         producers.forEach((id, entry) -> {
             AppendedBatch last = entry.lastBatch();
@@ -58,6 +65,11 @@ public final class ProducerSnapshot {
         bytes.putShort(EARLIER_VERSION);
         producers.values().forEach(entry -> encodeEarlier(entry, bytes));
         unreplicated.forEach(range -> bytes.putLong(range.firstOffset()).putLong(range.markerOffset()));
+        if (boundary != null) {
+            UUID id = boundary.copyId();
+            bytes.putLong(BOUNDARY_TAG).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+            bytes.putLong(boundary.copiedEnd()).putLong(boundary.offset());
+        }
         bytes.putInt(CRC_INDEX, crcOf(bytes.array()));
         return bytes.array();
     }
@@ -89,6 +101,7 @@ public final class ProducerSnapshot {
         }
         Map<Long, ProducerEntry> producers = new LinkedHashMap<>();
         List<UnreplicatedTransactions.Range> unreplicated = new ArrayList<>();
+        LinkBoundary boundary = null;
         try {
             for (int i = 0; i < count; i++) {
                 long id = bytes.getLong();
@@ -99,13 +112,19 @@ public final class ProducerSnapshot {
                     decodeEarlier(entry, bytes);
                 }
                 while (bytes.hasRemaining()) {
-                    unreplicated.add(new UnreplicatedTransactions.Range(bytes.getLong(), bytes.getLong()));
+                    long first = bytes.getLong();
+                    if (first == BOUNDARY_TAG) {
+                        UUID id = new UUID(bytes.getLong(), bytes.getLong());
+                        boundary = new LinkBoundary(id, bytes.getLong(), bytes.getLong());
+                    } else {
+                        unreplicated.add(new UnreplicatedTransactions.Range(first, bytes.getLong()));
+                    }
                 }
             }
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }
-        return new Content(producers, unreplicated);
+        return new Content(producers, unreplicated, boundary);
     }
 
     private static ProducerEntry decodeEntry(ByteBuffer bytes) {

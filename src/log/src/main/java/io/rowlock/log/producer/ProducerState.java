@@ -1,5 +1,6 @@
 package io.rowlock.log.producer;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.log.producer.ProducerEntry.AppendedBatch;
@@ -43,6 +44,8 @@ public final class ProducerState {
     private final NavigableMap<Long, Long> open = new TreeMap<>();
 
     private final UnreplicatedTransactions unreplicated = new UnreplicatedTransactions();
+
+    private @Nullable LinkBoundary boundary;
 
     public ProducerState(ProducerStateConfig config) {
         this.config = config;
@@ -157,6 +160,11 @@ public final class ProducerState {
      */
     public @Nullable AbortedTransaction append(RecordBatch batch, long nowMillis) {
         if (!batch.hasProducerId()) {
+            LinkBoundary found = LinkBoundary.of(batch);
+            if (found != null) {
+                forgetProducers();
+                boundary = found;
+            }
             return null;
         }
         ProducerEntry entry =
@@ -285,15 +293,25 @@ public final class ProducerState {
         return producers.size();
     }
 
-    void clear() {
+    /** The last boundary in the log. Snapshots keep it after retention has deleted its batch. */
+    public @Nullable LinkBoundary boundary() {
+        return boundary;
+    }
+
+    private void forgetProducers() {
         producers.clear();
         rejectedOnce.clear();
         open.clear();
+    }
+
+    void clear() {
+        forgetProducers();
         unreplicated.clear();
+        boundary = null;
     }
 
     public byte[] encode() {
-        return ProducerSnapshot.encode(producers, unreplicated.ranges());
+        return ProducerSnapshot.encode(producers, unreplicated.ranges(), boundary);
     }
 
     /** Replaces the state with a snapshot. */
@@ -306,5 +324,6 @@ public final class ProducerState {
             }
         });
         snapshot.unreplicated().forEach(unreplicated::add);
+        boundary = snapshot.boundary();
     }
 }

@@ -201,7 +201,7 @@ class ProducerStateTest {
             assertThat(ProducerSnapshot.decode(damaged)).as("byte %s", i).isNull();
             assertThat(ProducerSnapshot.decode(Arrays.copyOf(snapshot, i))).isNull();
         }
-        assertThat(ProducerSnapshot.decode(ProducerSnapshot.encode(Map.of(), List.of())))
+        assertThat(ProducerSnapshot.decode(ProducerSnapshot.encode(Map.of(), List.of(), null)))
                 .isEmpty();
     }
 

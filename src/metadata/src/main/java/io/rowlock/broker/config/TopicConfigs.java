@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /** Every topic setting of Kafka 4.4. */
 public final class TopicConfigs {
 
+    /** Begins the names under which a link stores its state among a topic's configs. They are not settings. */
+    public static final String LINK_STATE_PREFIX = "rowlock.link.";
+
     static final long MINUTE_MS = 60_000;
     static final long HOUR_MS = 60 * MINUTE_MS;
     private static final String UNBOUNDED = Long.toString(Long.MAX_VALUE);
@@ -267,6 +270,11 @@ public final class TopicConfigs {
 
     public static @Nullable Setting find(String name) {
         return ALL.get(name);
+    }
+
+    /** Whether this is a topic setting that Rowlock acts on. */
+    public static boolean isEffective(String name) {
+        return STORED.stream().anyMatch(setting -> setting.name().equals(name));
     }
 
     /**

@@ -126,7 +126,11 @@ public final class TopicSettings {
 
     private static Map<String, String> accepted(Map<String, String> own) {
         Map<String, String> accepted = new TreeMap<>();
-        own.forEach((name, value) -> accepted.put(name, TopicConfigs.accept(name, value)));
+        own.forEach((name, value) -> {
+            if (!name.startsWith(TopicConfigs.LINK_STATE_PREFIX)) {
+                accepted.put(name, TopicConfigs.accept(name, value));
+            }
+        });
         return accepted;
     }
 

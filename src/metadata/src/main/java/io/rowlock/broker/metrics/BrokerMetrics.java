@@ -143,6 +143,20 @@ public final class BrokerMetrics {
             "rowlock_outbox_parked_records",
             "Parked outbox rows, counted up to 100,000. Only the active node reports more than 0",
             "source");
+    public static final Metric LINK_LAG_RECORDS = Metric.gauge(
+            "rowlock_link_lag_records",
+            "Offsets of the source that the link has not copied yet. Only the links' coordinator reports it",
+            "link");
+    public static final Metric LINK_LAG_SECONDS = Metric.gauge(
+            "rowlock_link_lag_seconds",
+            "Time since the link's slowest partition had all records of the source. Only the links' coordinator reports it",
+            "link");
+    public static final Metric LINK_PROBLEMS = Metric.gauge(
+            "rowlock_link_problems",
+            "Problems that rowlock link status lists. Only the links' coordinator reports it",
+            "link");
+    public static final Metric LINK_COPIED_BYTES =
+            Metric.counter("rowlock_link_copied_bytes_total", "Bytes that this node has copied from the source", "link");
     public static final Metric SHARE_SESSIONS = Metric.gauge("rowlock_share_sessions", "Open share sessions");
     public static final Metric SHARE_PARTITIONS =
             Metric.gauge("rowlock_share_partitions", "Share-partitions that this node leads and has in memory");
@@ -249,6 +263,10 @@ public final class BrokerMetrics {
                 OUTBOX_BACKLOG,
                 OUTBOX_AGE,
                 OUTBOX_PARKED,
+                LINK_LAG_RECORDS,
+                LINK_LAG_SECONDS,
+                LINK_PROBLEMS,
+                LINK_COPIED_BYTES,
                 SHARE_SESSIONS,
                 SHARE_PARTITIONS,
                 SHARE_ACQUIRED,

@@ -167,7 +167,11 @@ final class LeaderRole implements Role {
                 && transactions().verifications().hold(append);
     }
 
+    /** Omits those of a link's source, which only the source or a failover may end. */
     List<OpenTransaction> openTransactions() {
+        if (partition.linkedLog().isReadOnly()) {
+            return List.of();
+        }
         return log.openTransactions().stream()
                 .map(producer -> new OpenTransaction(
                         producer.producerId(),

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.log.AppendOrigin;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
 import io.rowlock.log.producer.ActiveProducer;
@@ -73,6 +74,12 @@ final class LeaderTransactions {
 
     /** See {@link PartitionTransactions#writeMarker}. */
     void writeMarker(TransactionMarker marker, long deadlineNanos, Consumer<ErrorCode> completion) {
+        if (!marker.commit() && partition.linkedLog().isReadOnly()) {
+            // A local transaction has no records here, and its marker would take an offset of the source. A commit is not confirmed
+            // this way, because a newer leader may have written the boundary and accepted records.
+            completion.accept(ErrorCode.NONE);
+            return;
+        }
         long producerId = marker.producerId();
         ActiveProducer producer = log.activeProducer(producerId);
         long firstOffset = producer == null ? -1 : producer.txnFirstOffset();
@@ -102,7 +109,7 @@ final class LeaderTransactions {
                 PartitionAppend.ACKS_ALL,
                 deadlineNanos,
                 outcome -> completion.accept(outcome.error()));
-        append.markAsMarker();
+        append.setOrigin(AppendOrigin.COORDINATOR);
         // Also if the write fails: the coordinator has decided, so earlier verifications are outdated.
         verifications.onMarker(producerId);
         if (partition.stageNow(append)) {

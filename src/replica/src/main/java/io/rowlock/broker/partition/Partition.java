@@ -55,6 +55,7 @@ public final class Partition {
     private final RoleManager roles;
     private final PartitionLifecycle lifecycle;
     private final LogMaintenance maintenance;
+    private final LinkedLog linkedLog;
 
     /** Changes only right before the appends that wait for a sync are checked again. */
     private FlushPolicy flushPolicy;
@@ -79,6 +80,7 @@ public final class Partition {
         this.roles = new RoleManager(this, environment, log, published, appends);
         this.lifecycle = new PartitionLifecycle(this, environment, log, published, roles, compaction);
         this.maintenance = new LogMaintenance(this, owner, log, published, compaction);
+        this.linkedLog = new LinkedLog(this, log);
     }
 
     public PartitionKey key() {
@@ -118,6 +120,11 @@ public final class Partition {
     /** The operations that transaction coordinators use. Any thread. */
     public PartitionTransactions transactions() {
         return new PartitionTransactions(this);
+    }
+
+    /** The operations that a link uses. Any thread. */
+    public LinkedLog linkedLog() {
+        return linkedLog;
     }
 
     public LogMaintenance maintenance() {
@@ -172,10 +179,19 @@ public final class Partition {
 
     /** The producers in the log's producer state; empty if the log is not open. Any thread. */
     public CompletionStage<List<ActiveProducer>> activeProducers() {
+        return producers(true);
+    }
+
+    /** Like {@link #activeProducers}, without those of a link's source, whose ids may also be in use in this cluster. */
+    public CompletionStage<List<ActiveProducer>> localProducers() {
+        return producers(false);
+    }
+
+    private CompletionStage<List<ActiveProducer>> producers(boolean withCopied) {
         List<ActiveProducer> found = new ArrayList<>();
         return owner.run(this, () -> {
                     PartitionLog current = log.log();
-                    if (current != null) {
+                    if (current != null && (withCopied || !linkedLog.isReadOnly())) {
                         found.addAll(current.producers().activeProducers());
                     }
                 })
@@ -231,7 +247,7 @@ public final class Partition {
     /** Stages a produced batch, now or after the verification of a transaction. */
     void stage(PartitionAppend append) {
         LeaderRole leader = writableLeader();
-        if (leader == null || !leader.holdForVerification(append)) {
+        if (leader == null || (!linkedLog.reject(append) && !leader.holdForVerification(append))) {
             stageNow(append);
         }
     }
@@ -246,7 +262,7 @@ public final class Partition {
             append.reject(notServingError(), null);
             return false;
         }
-        boolean staged = leader.stage(append);
+        boolean staged = !linkedLog.reject(append) && leader.stage(append);
         if (staged && !writeQueued) {
             writeQueued = true;
             owner.writeSoon(this);

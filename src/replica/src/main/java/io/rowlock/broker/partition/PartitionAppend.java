@@ -73,8 +73,8 @@ public final class PartitionAppend {
         return transaction;
     }
 
-    void markAsMarker() {
-        origin = AppendOrigin.COORDINATOR;
+    void setOrigin(AppendOrigin from) {
+        origin = from;
     }
 
     AppendOrigin origin() {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.compaction.CompactionConfig;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param flushPolicy decides when the log is synced
  * @param log the log's own configuration
  * @param compaction null unless {@code cleanup.policy} includes {@code compact}
+ * @param link null unless a link copies the topic, or has copied it
+ * @param sealed whether an operator has stopped the writes of producers
  */
 public record PartitionSettings(
         RecordBatchValidator validator,
@@ -23,4 +26,4 @@ public record PartitionSettings(
         int minInSyncReplicas,
         FlushPolicy flushPolicy,
         LogConfig log,
-        @Nullable CompactionConfig compaction) {}
+        @Nullable CompactionConfig compaction, @Nullable LinkedTopic link, boolean sealed) {}

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -157,6 +158,12 @@ final class ReplicaLog {
     /** See {@link LogProducers#openTransactions}. */
     List<ActiveProducer> openTransactions() {
         return requireOpen().producers().openTransactions();
+    }
+
+    /** See {@link LogProducers#boundary}. */
+    @Nullable
+    LinkBoundary boundary() {
+        return requireOpen().producers().boundary();
     }
 
     /** Reserves disk space. Returns null on success, otherwise the error message for the producer. */

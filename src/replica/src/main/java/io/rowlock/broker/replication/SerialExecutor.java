@@ -10,14 +10,14 @@ import java.util.function.Consumer;
  * Runs tasks one at a time and in order, on the thread that finds the queue empty. State confined to it needs no lock
  * and no thread of its own. For short, non-blocking tasks. Thread-safe.
  */
-final class SerialExecutor implements Executor {
+public final class SerialExecutor implements Executor {
 
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final Consumer<Throwable> failed;
 
     /** @param failed receives a task's exception; later tasks still run */
-    SerialExecutor(Consumer<Throwable> failed) {
+    public SerialExecutor(Consumer<Throwable> failed) {
         this.failed = failed;
     }
 

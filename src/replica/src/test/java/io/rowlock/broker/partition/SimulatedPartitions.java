@@ -204,7 +204,7 @@ public final class SimulatedPartitions {
                             minInSyncReplicas,
                             policy,
                             logConfig(),
-                            compaction);
+                            compaction, null, false);
                 });
         LogCleaner freshCleaner = new LogCleaner(
                 fresh, logs, files, () -> cleanerSettings, clock, scheduler, cleanerRandom, cleanerTasks::add);

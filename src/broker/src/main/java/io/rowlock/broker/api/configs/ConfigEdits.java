@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.configs;
 
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.store.ConfigChange;
@@ -44,7 +45,7 @@ final class ConfigEdits {
     /** Validates the topic's whole configuration, including settings that the request does not change. */
     ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
         return (current, overrides) -> {
-            Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : new TreeMap<>(current);
+            Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : LinkedTopic.settingsOf(current);
             Reject rejection = applyAll(alteration, TopicConfigs::find, next);
             if (rejection != null) {
                 return rejection;
@@ -52,7 +53,7 @@ final class ConfigEdits {
             try {
                 next.replaceAll(TopicConfigs::accept);
                 TopicSettings.checkConsistency(next, staticSettings.withUsable(overrides, self, unusable -> {}));
-                return new Replace(InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS)));
+                return new Replace(LinkedTopic.withSettings(current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }

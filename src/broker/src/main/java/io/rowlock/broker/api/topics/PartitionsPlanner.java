@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.topics;
 
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -41,6 +42,11 @@ final class PartitionsPlanner {
         TopicInfo topic = image.topic(requested.name());
         if (topic == null) {
             return new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null);
+        }
+        if (LinkedTopic.isLinked(topic.configs())) {
+            return new Reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "A link copies the topic " + topic.name() + ". Add the partitions in its source.");
         }
         int count = topic.partitions().size();
         if (earlier != null && earlier.topicId().equals(topic.id()) && earlier.countAfter() == requested.count()) {

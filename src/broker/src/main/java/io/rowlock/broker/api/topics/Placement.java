@@ -35,6 +35,26 @@ public final class Placement {
                 active.stream().filter(node -> !cordoned.contains(node.id())).toList();
     }
 
+    /**
+     * Places further partitions of a topic.
+     *
+     * @param existing the replicas of its present partitions
+     * @throws IllegalArgumentException if the replication factor cannot be reached
+     */
+    public static List<List<Integer>> place(
+            MetadataImage image,
+            List<List<Integer>> existing,
+            int partitions,
+            int replicationFactor,
+            RandomSource random) {
+        Placement placement = new Placement(image);
+        Reject rejection = placement.checkReplicationFactor(replicationFactor);
+        if (rejection != null) {
+            throw new IllegalArgumentException(rejection.message());
+        }
+        return placement.spread(existing, partitions, replicationFactor, random);
+    }
+
     /** Returns the error if this replication factor (1 or more) cannot be reached, otherwise null. */
     @Nullable
     Reject checkReplicationFactor(int replicationFactor) {

@@ -31,6 +31,7 @@ public final class SourceCluster {
 
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int ADDRESSES_MAX = 100;
+    private static final int KNOWN_BROKERS_TRIED = 2;
 
     /** Fetches have their own connections, because they wait for records and responses arrive in order. */
     private record Route(Address address, boolean fetches) {}
@@ -78,6 +79,15 @@ public final class SourceCluster {
      * @param topics null for all that the link's user may describe
      */
     public CompletionStage<MetadataResponse> metadata(@Nullable Collection<String> topics) {
+        return sendToAny(metadataRequest(topics)).thenApply(this::learn);
+    }
+
+    /** Reads the metadata of topics from each known broker. */
+    public CompletionStage<List<MetadataResponse>> metadataOfEachBroker(Collection<String> topics) {
+        return Stages.forEach(brokers(), broker -> send(broker, metadataRequest(topics)));
+    }
+
+    private static SourceRequest<MetadataResponse> metadataRequest(@Nullable Collection<String> topics) {
         MetadataRequest request = new MetadataRequest()
                 .setAllowAutoTopicCreation(false)
                 .setTopics(
@@ -86,13 +96,12 @@ public final class SourceCluster {
                                 : topics.stream()
                                         .map(name -> new MetadataRequestTopic().setName(name))
                                         .toList());
-        return sendToAny(SourceRequest.of(request, 7, 12, MetadataResponse.class))
-                .thenApply(this::learn);
+        return SourceRequest.of(request, 7, 12, MetadataResponse.class);
     }
 
     private synchronized MetadataResponse learn(MetadataResponse response) {
         if (clusterId != null && !clusterId.equals(Objects.requireNonNullElse(response.clusterId(), ""))) {
-            cursor++;
+            brokers.clear();
             throw LinkException.invalid("the source's address leads to the cluster " + response.clusterId()
                     + ", but the link was created for " + clusterId + ". Correct the address with rowlock link alter");
         }
@@ -106,23 +115,22 @@ public final class SourceCluster {
         return List.copyOf(brokers.keySet());
     }
 
-    /** Sends a request to one broker after the other, until one responds. */
+    /**
+     * Sends a request to one broker after the other, until one responds. Successive calls begin with different brokers, because one that
+     * is cut off from its cluster keeps serving stale metadata.
+     */
     public <R extends ApiMessage> CompletionStage<R> sendToAny(SourceRequest<R> request) {
         List<Address> candidates;
         synchronized (this) {
-            candidates = new ArrayList<>(Stream.concat(bootstrap.stream(), brokers.values().stream())
+            List<Address> known = new ArrayList<>(brokers.values());
+            Collections.rotate(known, cursor++);
+            candidates = Stream.concat(known.stream().limit(KNOWN_BROKERS_TRIED), bootstrap.stream())
                     .distinct()
-                    .toList());
-            Collections.rotate(candidates, -Math.floorMod(cursor, candidates.size()));
+                    .toList();
         }
         CompletionStage<R> response = send(new Route(candidates.get(0), false), request);
         for (Address next : candidates.subList(1, candidates.size())) {
-            response = response.exceptionallyCompose(failure -> {
-                synchronized (this) {
-                    cursor++;
-                }
-                return send(new Route(next, false), request);
-            });
+            response = response.exceptionallyCompose(failure -> send(new Route(next, false), request));
         }
         return response;
     }

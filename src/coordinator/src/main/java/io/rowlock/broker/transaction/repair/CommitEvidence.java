@@ -103,7 +103,7 @@ final class CommitEvidence {
         Report report = new Report();
         return Stages.forEach(
                         partitions.all().filter(this::isLed).toList(),
-                        partition -> partition.activeProducers().thenApply(producers -> {
+                        partition -> partition.localProducers().thenApply(producers -> {
                             if (isLed(partition)) {
                                 report.add(partition.key().id(), producers, producerIds);
                             }

@@ -1,5 +1,7 @@
 package io.rowlock.broker.cluster.link;
 
+import io.rowlock.broker.config.TopicConfigs;
+import java.util.Set;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 import java.util.List;
@@ -23,13 +25,14 @@ import java.util.UUID;
 public record LinkedTopic(
         String link, UUID copyId, UUID sourceTopicId, State state, List<Long> copiedEnds, List<Long> boundaries) {
 
-    private static final String PREFIX = "rowlock.link.";
+    private static final String PREFIX = TopicConfigs.LINK_STATE_PREFIX;
     private static final String LINK = PREFIX + "name";
     private static final String COPY_ID = PREFIX + "copy.id";
     private static final String SOURCE_TOPIC_ID = PREFIX + "source.topic.id";
     private static final String STATE = PREFIX + "state";
     private static final String COPIED_ENDS = PREFIX + "copied.ends";
     private static final String BOUNDARIES = PREFIX + "boundaries";
+    private static final String FAILBACK_AT = PREFIX + "failback.ms";
     private static final String SEALED = PREFIX + "sealed";
 
     /** A topic only moves forward: from copying, through a state in which leaders write the boundary, to a final state. */
@@ -87,7 +90,8 @@ public record LinkedTopic(
 
     /** Returns {@code configs} with this state, and without a seal. */
     public Map<String, String> addTo(Map<String, String> configs) {
-        Map<String, String> next = settingsOf(configs);
+        Map<String, String> next = new TreeMap<>(configs);
+        next.keySet().removeAll(Set.of(SEALED, COPIED_ENDS, BOUNDARIES));
         next.put(LINK, link);
         next.put(COPY_ID, copyId.toString());
         next.put(SOURCE_TOPIC_ID, sourceTopicId.toString());
@@ -97,6 +101,23 @@ public record LinkedTopic(
             next.put(BOUNDARIES, boundaries.stream().map(String::valueOf).collect(Collectors.joining(",")));
         }
         return next;
+    }
+
+    /** Like {@link #addTo}, for a topic that already has records and committed offsets. */
+    public Map<String, String> addForFailback(Map<String, String> configs, long nowMillis) {
+        Map<String, String> next = addTo(configs);
+        next.put(FAILBACK_AT, Long.toString(nowMillis));
+        return next;
+    }
+
+    /** When a link last took over the existing topic, or -1. The link may replace the offsets that were committed before. */
+    public static long failbackMillis(Map<String, String> configs) {
+        return Long.parseLong(configs.getOrDefault(FAILBACK_AT, "-1"));
+    }
+
+    /** Whether {@link #of} would find a state. */
+    public static boolean wasLinked(Map<String, String> configs) {
+        return configs.containsKey(LINK);
     }
 
     /** Whether the topic is linked, and its promotion is not complete. */

@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
@@ -38,6 +39,7 @@ final class EntryRestoreRules {
             AuthenticatingNodes.ANY.name(),
             ClusterSecret.STORED.name(),
             RestoredRights.STORED.name(),
+            CopyHistory.STORED.name(),
             ProducerIdFloor.STORED.name());
 
     private final MetadataTransaction tx;

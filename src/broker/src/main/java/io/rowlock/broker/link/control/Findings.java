@@ -1,0 +1,83 @@
+package io.rowlock.broker.link.control;
+
+import java.util.ArrayList;
+import io.rowlock.broker.link.source.LinkException;
+import java.util.List;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import io.rowlock.broker.link.source.SourceGroups;
+import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+
+/** Builds the findings of a check, which are also the problems of a running link. */
+final class Findings {
+
+    /** The subject of a failure that affects the whole link. */
+    static final String SOURCE = "source";
+
+    private static final System.Logger LOG = System.getLogger(Findings.class.getName());
+    private static final String PROMOTED = "promoted topic ";
+
+    private Findings() {}
+
+    static LinkFinding blocking(String subject, String message) {
+        return note(subject, message).setBlocking(true);
+    }
+
+    static LinkFinding note(String subject, String message) {
+        return new LinkFinding().setSubject(subject).setMessage(message);
+    }
+
+    static String topic(String name) {
+        return "topic " + name;
+    }
+
+    static String promoted(String topic) {
+        return PROMOTED + topic;
+    }
+
+    /** Whether the finding must be fixed before a promotion of these topics. Null stands for the whole link. */
+    static boolean blocks(LinkFinding finding, @Nullable Set<String> topics) {
+        String subject = finding.subject();
+        if (subject.startsWith(topic(""))) {
+            return finding.blocking() && (topics == null || topics.contains(subject.substring(topic("").length())));
+        }
+        return finding.blocking() && !subject.startsWith(PROMOTED);
+    }
+
+    /** The message for a failed stage. Logs a failure that is a bug. */
+    static String cause(Throwable failure) {
+        Throwable cause = Stages.cause(failure);
+        if (cause instanceof MetadataUnavailableException) {
+            return "PostgreSQL is unavailable: " + cause.getMessage();
+        }
+        if (!(cause instanceof LinkException)) {
+            LOG.log(System.Logger.Level.ERROR, "A task of a link failed. This is a bug; please report it.", cause);
+        }
+        return LinkException.describe(cause);
+    }
+
+    static String partition(SourcePartition partition) {
+        return "partition " + partition;
+    }
+
+    static String group(String name) {
+        return "group " + name;
+    }
+
+    static String text(LinkFinding finding) {
+        return finding.subject() + ": " + finding.message();
+    }
+
+    static List<LinkFinding> ofGroups(SourceGroups.Reading groups) {
+        List<LinkFinding> findings = new ArrayList<>();
+        groups.failed().forEach((group, cause) -> findings.add(blocking(group(group), cause)));
+        groups.shareGroups()
+                .forEach(group -> findings.add(note(
+                        group(group),
+                        "the progress of a share group is not copied. Let it finish in the source, and set its start offsets here")));
+        return findings;
+    }
+}

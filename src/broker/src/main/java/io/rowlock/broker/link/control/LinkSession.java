@@ -1,0 +1,252 @@
+package io.rowlock.broker.link.control;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import java.util.Set;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+
+/**
+ * Runs one link on the coordinator. Thread-safe.
+ *
+ * <p>It has two loops. One makes passes over the source. The other needs only this cluster, so that a failover never waits for a source
+ * that is gone: it completes promotions, and reports the status.
+ */
+final class LinkSession {
+
+    private static final System.Logger LOG = System.getLogger(LinkSession.class.getName());
+    private static final Duration PASS_PAUSE_MIN = Duration.ofSeconds(2);
+    private static final Duration PASS_PAUSE_MAX = Duration.ofSeconds(8);
+
+    /** The pause is this many times as long as the pass, which limits the load on a large source. */
+    private static final int PASS_PAUSE_FACTOR = 4;
+
+    private static final Duration STATUS_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final LinkEnvironment node;
+    private final String name;
+    private final LagTracker lags = new LagTracker();
+    private final OutageLogger passes;
+    private final OutageLogger reports;
+
+    private volatile List<LinkFinding> findings = List.of();
+    private volatile SourceSync.Copied copied = new SourceSync.Copied(0, -1);
+    private volatile @Nullable DescribedLink status;
+    private volatile boolean closed;
+
+    // Guarded by this object's lock.
+    private @Nullable SourceSync sync;
+    private @Nullable CompletionStage<Void> restored;
+    private CompletionStage<?> lastPass = CompletableFuture.completedFuture(null);
+
+    LinkSession(LinkEnvironment node, String name) {
+        this.node = node;
+        this.name = name;
+        this.passes = new OutageLogger(node.clock(), LOG, "Reading the source of link " + name);
+        this.reports = new OutageLogger(node.clock(), LOG, "Storing the status of link " + name);
+    }
+
+    void start() {
+        node.pause(Duration.ZERO).thenRun(this::passLoop).thenRun(this::statusLoop);
+    }
+
+    synchronized void close() {
+        closed = true;
+        if (sync != null) {
+            sync.client().source().close();
+        }
+    }
+
+    /** The last status, or null before the first. */
+    @Nullable
+    DescribedLink lastStatus() {
+        return status;
+    }
+
+    LinkDefinition definition() {
+        LinkDefinition link = LinkDefinition.in(node.image()).get(name);
+        if (link == null || closed) {
+            throw new LinkException(ErrorCode.NOT_CONTROLLER, "the link " + name + " was deleted, or another node runs it now");
+        }
+        return link;
+    }
+
+    private synchronized SourceSync sync() {
+        LinkDefinition link = definition();
+        SourceSync current = sync;
+        if (current == null || !current.client().definition().equals(link)) {
+            if (current != null) {
+                current.client().source().close();
+                sync = null;
+            }
+            current = new SourceSync(node, LinkClient.open(link, node.ports().networks()), lags);
+            sync = current;
+        }
+        return current;
+    }
+
+    /** Runs a pass after those that were requested before. */
+    private <T> CompletionStage<T> inTurn(Function<SourceSync, CompletionStage<T>> pass) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        CompletionStage<?> before;
+        synchronized (this) {
+            before = lastPass;
+            lastPass = done;
+        }
+        return before.thenCompose(turn -> {
+                    SourceSync current = sync();
+                    return pass.apply(current).whenComplete((result, failure) -> {
+                        if (current.copied().readAtMillis() > copied.readAtMillis()) {
+                            copied = current.copied();
+                        }
+                    });
+                })
+                .whenComplete((result, failure) -> done.complete(null));
+    }
+
+    private void passLoop() {
+        long began = node.clock().monotonicNanos();
+        pass().thenCompose(done -> {
+                    long pause = PASS_PAUSE_FACTOR * (node.clock().monotonicNanos() - began);
+                    return node.pause(Duration.ofNanos(
+                            Math.max(PASS_PAUSE_MIN.toNanos(), Math.min(PASS_PAUSE_MAX.toNanos(), pause))));
+                })
+                .thenRun(() -> {
+                    if (!closed) {
+                        passLoop();
+                    }
+                });
+    }
+
+    /** Makes a pass over the source, as far as the link's mode allows. Never fails. */
+    CompletionStage<Void> pass() {
+        return Stages.call(() -> switch (definition().mode()) {
+                    case FAILED_OVER -> CompletableFuture.completedFuture(List.<LinkFinding>of());
+                    case PAUSED -> sync().sampleEnds().thenApply(ends -> List.<LinkFinding>of());
+                    case RUNNING, PROMOTED -> inTurn(current -> current.run(false));
+                })
+                .handle((found, failure) -> {
+                    if (failure == null) {
+                        passes.succeeded();
+                        findings = found;
+                    } else if (!closed) {
+                        passes.failed(failure);
+                        findings = List.of(Findings.blocking(Findings.SOURCE, Findings.cause(failure)));
+                    }
+                    return null;
+                });
+    }
+
+    private void statusLoop() {
+        Stages.call(() -> restore().thenCompose(done -> update()))
+                .thenCompose(node.ports().reports()::write)
+                .handle((done, failure) -> {
+                    if (failure == null) {
+                        reports.succeeded();
+                    } else if (!closed) {
+                        reports.failed(failure);
+                    }
+                    return done;
+                })
+                .thenCompose(done -> node.pause(STATUS_INTERVAL))
+                .thenRun(() -> {
+                    if (!closed) {
+                        statusLoop();
+                    }
+                });
+    }
+
+    /** Loads the last report before it is replaced. Its ends are all that is known about a source that is gone. */
+    private synchronized CompletionStage<Void> restore() {
+        if (restored == null || restored.toCompletableFuture().isCompletedExceptionally()) {
+            restored = node.ports().reports().read(name).thenAccept(lags::restore);
+        }
+        return restored;
+    }
+
+    /** Returns the status, with the source's current ends if it responds soon. */
+    CompletionStage<DescribedLink> describe() {
+        CompletableFuture<?> sampled = definition().mode() == LinkDefinition.Mode.FAILED_OVER
+                ? CompletableFuture.completedFuture(null)
+                : sample();
+        return Stages.atMost(CompletableFuture.allOf(sampled, restore().toCompletableFuture()), SAMPLE_TIMEOUT, node.scheduler())
+                .thenCompose(over -> Progress.read(node, LocalTopic.infos(topics())))
+                .thenApply(this::describe);
+    }
+
+    /** The caller ignores a failure, which the passes report. */
+    CompletableFuture<?> sample() {
+        return Stages.call(() -> sync().sampleEnds()).toCompletableFuture();
+    }
+
+    private DescribedLink describe(Progress progress) {
+        List<LocalTopic> topics = topics();
+        lags.retain(topics.stream().map(topic -> topic.info().id()).collect(Collectors.toSet()));
+        LinkDefinition link = definition();
+        List<LinkFinding> current = link.mode() == LinkDefinition.Mode.FAILED_OVER ? List.of() : findings;
+        DescribedLink described =
+                new LinkStatus(link, progress, lags, node.clock().wallMillis()).describe(topics, current, copied);
+        status = described;
+        return described;
+    }
+
+    List<LocalTopic> topics() {
+        return LocalTopic.of(node.image(), name);
+    }
+
+    /** Moves the topics on whose boundaries are committed, and returns the status. */
+    CompletionStage<DescribedLink> update() {
+        List<LocalTopic> topics = topics();
+        boolean failedOver = definition().mode() == LinkDefinition.Mode.FAILED_OVER;
+        return Progress.read(node, LocalTopic.infos(topics)).thenCompose(progress -> {
+            List<ConfigChange> changes = new ArrayList<>();
+            topics.forEach(topic -> next(topic, progress, failedOver).map(topic::changeTo).ifPresent(changes::add));
+            describe(progress);
+            return LocalTopic.commit(node, changes).thenApply(done -> describe(progress));
+        });
+    }
+
+    private static Optional<LinkedTopic> next(LocalTopic topic, Progress progress, boolean failedOver) {
+        LinkedTopic link = topic.link();
+        if (topic.isCopying()) {
+            // A boundary in a topic that is being copied means that a restore has lost its promotion.
+            boolean hasBoundary = IntStream.range(0, topic.partitionCount())
+                    .mapToObj(index -> progress.of(topic.id(index)))
+                    .anyMatch(report -> report != null && report.copiedEnd() >= 0);
+            return failedOver || hasBoundary ? Optional.of(link.with(LinkedTopic.State.FAILING_OVER)) : Optional.empty();
+        }
+        if (link.state().isFinal() || !progress.all(topic.info(), report -> report.boundary() >= 0)) {
+            return Optional.empty();
+        }
+        return Optional.of(new LinkedTopic(
+                link.link(),
+                link.copyId(),
+                link.sourceTopicId(),
+                link.state() == LinkedTopic.State.PROMOTING ? LinkedTopic.State.PROMOTED : LinkedTopic.State.FAILED_OVER,
+                progress.values(topic.info(), report -> report.copiedEnd()),
+                progress.values(topic.info(), report -> report.boundary())));
+    }
+
+    /** See {@link Promotion}. */
+    CompletionStage<Promotion.Result> promote(@Nullable Set<String> topics) {
+        return inTurn(current -> new Promotion(node, current, lags, topics).attempt());
+    }
+}

@@ -1,0 +1,239 @@
+package io.rowlock.broker.link.control;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.protocol.message.LinkOffsetsRequest;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import io.rowlock.broker.link.spi.MetadataCopier;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.rowlock.broker.link.source.SourceGroups;
+import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.ports.async.Stages;
+import java.util.function.Supplier;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+
+/**
+ * Brings everything of one link except its records up to date: topics, settings, ACLs, schemas and group offsets. It belongs to one
+ * version of the link's definition. One pass may run at a time.
+ */
+final class SourceSync {
+
+    private static final Duration BARRIER_POLL = Duration.ofMillis(100);
+    private static final int BARRIER_POLLS_MAX = 50;
+
+    private final LinkEnvironment node;
+    private final LinkClient client;
+    private final LagTracker lags;
+    private final SourceGroups groups;
+    private final OffsetWriter writer;
+
+    private @Nullable OffsetBarrier pending;
+    private volatile Copied copied = new Copied(0, -1);
+
+    /** The last offsets that were stored for all groups. */
+    record Copied(int groups, long readAtMillis) {}
+
+    SourceSync(LinkEnvironment node, LinkClient client, LagTracker lags) {
+        this.node = node;
+        this.client = client;
+        this.lags = lags;
+        this.groups = new SourceGroups(client.source(), client.settings().groups());
+        this.writer = new OffsetWriter(node);
+    }
+
+    LinkClient client() {
+        return client;
+    }
+
+    Copied copied() {
+        return copied;
+    }
+
+    private List<LocalTopic> topics() {
+        return LocalTopic.of(node.image(), client.definition().name());
+    }
+
+    /** Reads the ends of the topics that are not promoted yet. It may run beside a pass. */
+    CompletionStage<SourceEnds> sampleEnds() {
+        List<LocalTopic> topics = topics().stream()
+                .filter(topic -> !topic.link().state().isFinal())
+                .toList();
+        return client.source()
+                .metadata(topics.stream().map(LocalTopic::name).toList())
+                .thenCompose(response -> readEnds(new SourceTopics(response), topics));
+    }
+
+    private CompletionStage<SourceEnds> readEnds(SourceTopics source, List<LocalTopic> topics) {
+        return SourceEnds.read(client.source(), source, topics, node.clock().wallMillis())
+                .thenApply(ends -> {
+                    lags.add(ends);
+                    return ends;
+                });
+    }
+
+    /**
+     * Fails if the source's metadata cannot be read. Other failures become findings.
+     *
+     * @param last whether a promotion follows. The pass then reads stable offsets, and waits until they are stored
+     */
+    CompletionStage<List<LinkFinding>> run(boolean last) {
+        return new Pass(last).run();
+    }
+
+    /** Reads in the barrier's order: offsets, then topics, ends and schemas. */
+    private final class Pass {
+
+        private final boolean last;
+        private final List<LinkFinding> findings = Collections.synchronizedList(new ArrayList<>());
+        private SourceGroups.@Nullable Reading offsets;
+        private long offsetsReadAt;
+
+        Pass(boolean last) {
+            this.last = last;
+        }
+
+        CompletionStage<List<LinkFinding>> run() {
+            if (last) {
+                pending = null;
+            }
+            return releaseIfPassed(0)
+                    .thenCompose(done -> client.source().metadata(List.of()))
+                    .thenCompose(brokers -> attempt("groups", this::readOffsets))
+                    .thenCompose(done -> client.source().metadata(null))
+                    .thenApply(SourceTopics::new)
+                    .thenCompose(source -> attempt("topics", () -> new TopicSync(node, client, source, false).run().thenAccept(findings::addAll))
+                            .thenCompose(synced -> afterTopics(source, synced)))
+                    .thenApply(done -> List.copyOf(findings));
+        }
+
+        private CompletionStage<Void> readOffsets() {
+            offsetsReadAt = node.clock().wallMillis();
+            return groups.read(last).thenAccept(reading -> {
+                offsets = reading;
+                findings.addAll(Findings.ofGroups(reading));
+            });
+        }
+
+        private CompletionStage<Void> afterTopics(SourceTopics source, boolean synced) {
+            List<LocalTopic> topics = topics().stream()
+                    .filter(topic -> topic.isCopying() || topic.link().state() == LinkedTopic.State.PROMOTED)
+                    .toList();
+            return readEnds(source, topics).thenCompose(ends -> copyMetadata(source).thenCompose(usable -> {
+                List<LocalTopic> covered = withoutLaterWrites(topics, ends);
+                SourceGroups.Reading reading = offsets;
+                ends.missing().entrySet().stream()
+                        .min(Comparator.comparing(each -> each.getKey().toString()))
+                        .ifPresent(each -> findings.add(Findings.blocking(
+                                "groups", "their offsets wait for the end of " + each.getKey() + ", but " + each.getValue())));
+                if (pending != null || reading == null || !synced || !usable || !ends.missing().isEmpty()) {
+                    return CompletableFuture.completedFuture(null);
+                }
+                OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends);
+                barrier.groups().stream()
+                        .filter(group -> last && reading.withMembers().contains(group.groupId()))
+                        .forEach(group -> findings.add(Findings.note(
+                                Findings.group(group.groupId()),
+                                "it still has members in the source. Its offsets keep following until it starts here")));
+                pending = barrier;
+                return releaseIfPassed(last ? BARRIER_POLLS_MAX : 0);
+            }));
+        }
+
+        /** Super users bypass a DENY ACL, and an operator can lift a seal. */
+        private List<LocalTopic> withoutLaterWrites(List<LocalTopic> topics, SourceEnds ends) {
+            List<LocalTopic> kept = new ArrayList<>();
+            for (LocalTopic topic : topics) {
+                List<Long> copiedEnds = topic.link().copiedEnds();
+                long later = IntStream.range(0, copiedEnds.size())
+                        .mapToLong(index -> {
+                            SourceEnds.End end = ends.ends().get(topic.id(index));
+                            return end == null ? 0 : Math.max(0, end.offset() - copiedEnds.get(index));
+                        })
+                        .sum();
+                if (later == 0) {
+                    kept.add(topic);
+                } else {
+                    findings.add(Findings.blocking(
+                            Findings.promoted(topic.name()),
+                            "the source has grown by " + later + " offsets since the promotion, and they are not copied."
+                                    + " Find the producer that still writes there. After a failback, delete this link"));
+                }
+            }
+            return kept;
+        }
+
+        /** Returns whether consumers could use the copied records. */
+        private CompletionStage<Boolean> copyMetadata(SourceTopics source) {
+            if (!client.definition().mode().followsSource()) {
+                return CompletableFuture.completedFuture(true);
+            }
+            MetadataCopier.Scope scope = LinkCheck.scope(client, source);
+            return Stages.forEach(node.ports().copiers(), copier -> attempt(copier.subject(), () -> copier.copy(scope))
+                            .thenApply(done -> done || !copier.precedesOffsets()))
+                    .thenApply(results -> !results.contains(false));
+        }
+
+        private CompletionStage<Void> releaseIfPassed(int polls) {
+            OffsetBarrier barrier = pending;
+            if (barrier == null) {
+                return CompletableFuture.completedFuture(null);
+            }
+            List<LocalTopic> copying = barrier.topics().stream().filter(LocalTopic::isCopying).toList();
+            return Progress.read(node, LocalTopic.infos(copying)).thenCompose(progress -> {
+                Optional<SourcePartition> behind = barrier.waitsFor(progress);
+                if (!barrier.isValidIn(node.image())) {
+                    pending = null;
+                    return unfinished("the link's topics have changed");
+                }
+                if (behind.isEmpty()) {
+                    pending = null;
+                    return write(barrier, barrier.release(progress));
+                }
+                if (polls > 0) {
+                    return node.pause(BARRIER_POLL).thenCompose(over -> releaseIfPassed(polls - 1));
+                }
+                // The source may have truncated below these ends, and then no copy ever passes them.
+                if (barrier.hasOlderEpochThan(progress)) {
+                    pending = null;
+                }
+                return unfinished("their offsets wait for the records and transactions of " + behind.get());
+            });
+        }
+
+        private CompletionStage<Void> unfinished(String cause) {
+            if (last) {
+                findings.add(Findings.blocking("groups", cause));
+            }
+            return CompletableFuture.completedFuture(null);
+        }
+
+        private CompletionStage<Void> write(OffsetBarrier barrier, List<LinkOffsetsRequest.CopiedGroup> released) {
+            return writer.write(released, barrier.readAtMillis(), last).thenAccept(unwritten -> {
+                findings.addAll(unwritten);
+                if (unwritten.stream().noneMatch(LinkFinding::blocking)) {
+                    copied = new Copied(released.size(), barrier.readAtMillis());
+                }
+            });
+        }
+
+        /** Turns a failure into a finding. Returns whether the step succeeded. */
+        private CompletionStage<Boolean> attempt(String subject, Supplier<CompletionStage<Void>> step) {
+            return Stages.call(step).handle((done, failure) -> {
+                if (failure != null) {
+                    findings.add(Findings.blocking(subject, Findings.cause(failure)));
+                }
+                return failure == null;
+            });
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.rowlock.broker.link.control;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
+import java.util.HashSet;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.cluster.store.NewTopic;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.api.topics.Placement;
+import java.util.Set;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.UUID;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+
+/**
+ * One comparison of a link's topics with the source's. It creates and grows topics, and copies their settings. It never deletes one. A
+ * topic that fails does not affect the others.
+ */
+final class TopicSync {
+
+    /** Every node reloads the {@link CopyHistory} of all linked partitions when one of them changes. */
+    static final int PARTITIONS_MAX = 10_000;
+
+    private final LinkEnvironment node;
+    private final LinkClient client;
+    private final SourceTopics source;
+    private final boolean dryRun;
+    private final MetadataImage image;
+    private final Failback failback;
+
+    private final List<LinkFinding> findings = Collections.synchronizedList(new ArrayList<>());
+    private final List<String> missing = new ArrayList<>();
+    private final List<LocalTopic> copying = new ArrayList<>();
+    private final List<TopicInfo> existing = new ArrayList<>();
+    private long linkedPartitions;
+
+    /** @param dryRun whether to report only, without a change */
+    TopicSync(LinkEnvironment node, LinkClient client, SourceTopics source, boolean dryRun) {
+        this.node = node;
+        this.client = client;
+        this.source = source;
+        this.dryRun = dryRun;
+        this.image = node.image();
+        this.failback = new Failback(node, client);
+    }
+
+    /** The source's topics that the link selects. */
+    static List<String> selected(LinkClient client, SourceTopics source) {
+        return source.names().stream().filter(client.settings()::selects).toList();
+    }
+
+    /** Completes when this node has applied the changes. */
+    CompletionStage<List<LinkFinding>> run() {
+        classify();
+        List<String> described = new ArrayList<>(missing);
+        copying.forEach(topic -> described.add(topic.name()));
+        return CopiedSettings.read(client.source(), described, node.settings().get(), findings::add)
+                .thenCompose(this::apply)
+                .thenCompose(done -> failback.origins(existing.stream().map(TopicInfo::name).toList()))
+                .thenCompose(origins -> Stages.forEach(existing, topic -> takeOver(topic, origins.get(topic.name()))))
+                .thenApply(obstacles -> {
+                    obstacles.forEach(obstacle -> obstacle.ifPresent(findings::add));
+                    return List.copyOf(findings);
+                });
+    }
+
+    private void classify() {
+        Set<String> handled = new HashSet<>();
+        for (LocalTopic topic : LocalTopic.all(image)) {
+            linkedPartitions += topic.link().state().isFinal() ? 0 : topic.partitionCount();
+            if (isOwn(topic.info()) && !topic.link().state().isFinal()) {
+                handled.add(topic.name());
+                String problem = source.problem(topic.name(), topic.link());
+                if (topic.isCopying() && problem != null) {
+                    findings.add(Findings.blocking(Findings.topic(topic.name()), problem));
+                } else if (topic.isCopying()) {
+                    copying.add(topic);
+                }
+            }
+        }
+        if (!client.definition().mode().followsSource()) {
+            return;
+        }
+        for (String name : selected(client, source)) {
+            TopicInfo local = image.topic(name);
+            if (handled.add(name) && local == null) {
+                missing.add(name);
+            } else if (local != null && !(isOwn(local) && LinkedTopic.isLinked(local.configs()))) {
+                existing.add(local);
+            }
+        }
+        client.settings().topics().names().stream()
+                .filter(name -> client.settings().selects(name) && !handled.contains(name) && image.topic(name) == null)
+                .forEach(name -> findings.add(Findings.blocking(
+                        Findings.topic(name),
+                        "the source has no such topic, or hides it from the link's user. Check the name, and grant Read on it")));
+    }
+
+    private boolean isOwn(TopicInfo topic) {
+        LinkedTopic link = LinkedTopic.of(topic.configs());
+        return link != null && link.link().equals(client.definition().name());
+    }
+
+    private CompletionStage<Void> apply(Map<String, CopiedSettings> settings) {
+        settings.forEach((name, copied) ->
+                copied.omitted().forEach(reason -> findings.add(Findings.note(Findings.topic(name), reason))));
+        List<NewTopic> created = new ArrayList<>();
+        List<NewPartitions> added = new ArrayList<>();
+        List<ConfigChange> changed = new ArrayList<>();
+        for (LocalTopic topic : copying) {
+            attempt(topic.name(), () -> grow(topic).ifPresent(added::add));
+            CopiedSettings copied = settings.get(topic.name());
+            if (copied != null && !copied.addTo(topic.info().configs()).equals(topic.info().configs())) {
+                changed.add(topic.change(copied::addTo));
+            }
+        }
+        for (String name : missing) {
+            CopiedSettings copied = settings.get(name);
+            if (copied != null) {
+                attempt(name, () -> created.add(newTopic(name, copied)));
+            }
+        }
+        if (dryRun || (created.isEmpty() && added.isEmpty() && changed.isEmpty())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return node.store()
+                .createTopics(created)
+                .thenAccept(results -> reportTakenNames(created, results))
+                .thenCompose(done -> node.store().addPartitions(added))
+                .thenCompose(done -> LocalTopic.commit(node, changed))
+                .thenCompose(done -> node.catchUp().get());
+    }
+
+    private void attempt(String topic, Runnable planning) {
+        try {
+            planning.run();
+        } catch (IllegalArgumentException e) {
+            findings.add(Findings.blocking(Findings.topic(topic), LinkException.describe(e)));
+        }
+    }
+
+    private void reportTakenNames(List<NewTopic> topics, List<CreateTopicResult> results) {
+        for (int i = 0; i < results.size(); i++) {
+            if (results.get(i) instanceof CreateTopicResult.NameTaken taken) {
+                findings.add(Findings.blocking(
+                        Findings.topic(topics.get(i).name()),
+                        "its name collides with the topic " + taken.existingName() + " here. Delete that, or exclude this one"));
+            }
+        }
+    }
+
+    private NewTopic newTopic(String name, CopiedSettings settings) {
+        MetadataResponseTopic original = source.topic(name);
+        int factor = client.settings().replicationFactor();
+        if (factor == 0) {
+            int inSource = original.partitions().get(0).replicaNodes().size();
+            factor = Math.max(
+                    node.settings().get().defaultReplicationFactor(),
+                    Math.min(inSource, image.nodes().size()));
+        }
+        LinkedTopic link = LinkedTopic.copying(client.definition().name(), node.random().uuid(), original.topicId());
+        return new NewTopic(
+                node.random().uuid(),
+                name,
+                false,
+                place(List.of(), original.partitions().size(), factor),
+                link.addTo(settings.values()));
+    }
+
+    private Optional<NewPartitions> grow(LocalTopic topic) {
+        int count = source.topic(topic.name()).partitions().size() - topic.partitionCount();
+        if (count <= 0) {
+            return Optional.empty();
+        }
+        List<List<Integer>> replicas =
+                topic.info().partitions().stream().map(PartitionInfo::targetReplicas).toList();
+        return Optional.of(new NewPartitions(
+                topic.info().id(), replicas.size(), place(replicas, count, replicas.get(0).size())));
+    }
+
+    private List<List<Integer>> place(List<List<Integer>> present, int count, int factor) {
+        if (linkedPartitions + count > PARTITIONS_MAX) {
+            throw new IllegalArgumentException("a cluster copies at most " + PARTITIONS_MAX
+                    + " partitions at a time. Promote other topics first");
+        }
+        List<List<Integer>> replicas = Placement.place(image, present, count, factor, node.random());
+        linkedPartitions += count;
+        return replicas;
+    }
+
+    private CompletionStage<Optional<LinkFinding>> takeOver(TopicInfo local, @Nullable TopicOrigin origin) {
+        UUID sourceId = source.topic(local.name()).topicId();
+        if (origin != null && Failback.applies(local, origin, sourceId)) {
+            return dryRun ? failback.check(local, origin) : failback.advance(local, origin, sourceId);
+        }
+        return CompletableFuture.completedFuture(
+                isOwn(local)
+                        ? Optional.empty()
+                        : Optional.of(Findings.blocking(
+                                Findings.topic(local.name()),
+                                "this cluster has another topic with that name. Delete it, or exclude the topic from the link."
+                                        + " For a failback, the link's user needs Describe on the source cluster")));
+    }
+}

@@ -1,0 +1,231 @@
+package io.rowlock.broker.link.copy;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.HashMap;
+import java.util.HashSet;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.protocol.message.LinkProgressRequest;
+import io.rowlock.protocol.message.LinkProgressResponse;
+import io.rowlock.broker.partition.LinkedLog;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.metrics.MetricSink;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.partition.PartitionView;
+import java.util.function.Predicate;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.broker.replication.SerialExecutor;
+import java.util.Set;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.TreeMap;
+import java.util.UUID;
+import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+
+/**
+ * Serves the linked partitions that this node leads: copies them, writes their boundaries, and reports their progress. It has no timer
+ * while the cluster has no linked topics. Thread-safe.
+ */
+public final class LinkedPartitions {
+
+    private static final System.Logger LOG = System.getLogger(LinkedPartitions.class.getName());
+    private static final Duration INTERVAL = Duration.ofMillis(250);
+
+    /** A promoted partition lacks its boundary only after an unclean election. */
+    private static final Duration PROMOTED_INTERVAL = Duration.ofSeconds(5);
+
+    private final LinkEnvironment environment;
+    private final Executor executor =
+            new SerialExecutor(failure -> LOG.log(System.Logger.Level.ERROR, "A task of a link failed", failure));
+    private final HistoryWriter history;
+    private final Map<String, AtomicLong> copiedBytes = new ConcurrentHashMap<>();
+
+    // Confined to the executor.
+    private final Map<String, LinkCopier> copiers = new TreeMap<>();
+    private final Map<String, String> unusable = new HashMap<>();
+    private final Map<CopyHistory.Key, List<Long>> aborted = new HashMap<>();
+    private Scheduler.@Nullable Timer timer;
+    private boolean stopped;
+
+    public LinkedPartitions(LinkEnvironment environment) {
+        this.environment = environment;
+        this.history = new HistoryWriter(environment, executor);
+    }
+
+    /** Listens to metadata changes. */
+    public void onChange(MetadataImage next) {
+        if (!LinkDefinition.in(next).isEmpty() || !copiedBytes.isEmpty() || hasLinkedTopics(next)) {
+            environment.partitions().settled(List.of()).thenRunAsync(this::update, executor);
+        }
+    }
+
+    private static boolean hasLinkedTopics(MetadataImage image) {
+        return image.topics().stream().anyMatch(topic -> LinkedTopic.wasLinked(topic.configs()));
+    }
+
+    private void update() {
+        if (timer != null) {
+            timer.cancel();
+            timer = null;
+        }
+        if (stopped) {
+            return;
+        }
+        MetadataImage image = environment.image();
+        if (hasLinkedTopics(image)) {
+            boolean active = image.topics().stream().anyMatch(topic -> LinkedTopic.isLinked(topic.configs()));
+            timer = environment
+                    .scheduler()
+                    .schedule(active ? INTERVAL : PROMOTED_INTERVAL, () -> executor.execute(this::update));
+        }
+        Map<String, List<Partition>> copying = new TreeMap<>();
+        for (Partition partition : led(image, topic -> LinkedTopic.wasLinked(topic.configs()))) {
+            LinkedTopic link = partition.settings().link();
+            if (link != null && link.state() == LinkedTopic.State.COPYING) {
+                copying.computeIfAbsent(link.link(), name -> new ArrayList<>()).add(partition);
+            } else if (link != null && mayLackBoundary(partition, link)) {
+                writeBoundary(partition, link);
+            }
+        }
+        updateCopiers(LinkDefinition.in(image), copying);
+    }
+
+    private List<Partition> led(MetadataImage image, Predicate<TopicInfo> wanted) {
+        List<Partition> led = new ArrayList<>();
+        for (TopicInfo topic : image.topics().stream().filter(wanted).toList()) {
+            for (PartitionInfo info : topic.partitions()) {
+                Partition partition = info.leader() == environment.nodeId()
+                        ? environment.partitions().find(topic.id(), "", info.index()).partition()
+                        : null;
+                if (partition != null && partition.view().status() == PartitionView.Status.LEADING) {
+                    led.add(partition);
+                }
+            }
+        }
+        return led;
+    }
+
+    private static boolean mayLackBoundary(Partition partition, LinkedTopic link) {
+        int index = partition.key().index();
+        return !link.state().isFinal()
+                || (index < link.boundaries().size()
+                        && partition.view().endOffset() <= link.boundaries().get(index));
+    }
+
+    private void writeBoundary(Partition partition, LinkedTopic link) {
+        partition.linkedLog().writeBoundary().thenAcceptAsync(producers -> {
+            if (!producers.isEmpty()) {
+                aborted.put(new CopyHistory.Key(link.copyId(), partition.key().index()), producers);
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "The failover of link {0} aborts the transactions of the producers {1} in partition {2}. "
+                                + "They may be committed in other partitions.",
+                        link.link(),
+                        producers,
+                        partition);
+            }
+        }, executor);
+    }
+
+    private void updateCopiers(Map<String, LinkDefinition> links, Map<String, List<Partition>> copying) {
+        copiedBytes.keySet().retainAll(links.keySet());
+        links.keySet().forEach(name -> copiedBytes.putIfAbsent(name, new AtomicLong()));
+        for (String name : List.copyOf(copiers.keySet())) {
+            LinkCopier copier = Objects.requireNonNull(copiers.get(name));
+            if (!copying.containsKey(name) || !copier.definition().equals(links.get(name))) {
+                copiers.remove(name);
+                copier.close();
+            }
+        }
+        unusable.clear();
+        copying.forEach((name, partitions) -> {
+            LinkDefinition link = links.get(name);
+            if (link == null || link.mode() == LinkDefinition.Mode.PAUSED || link.mode() == LinkDefinition.Mode.FAILED_OVER) {
+                return;
+            }
+            try {
+                copiers.computeIfAbsent(name, any -> newCopier(link)).update(partitions);
+            } catch (LinkException e) {
+                unusable.put(name, "node " + environment.nodeId() + " cannot use the link's settings: " + e.getMessage());
+            }
+        });
+    }
+
+    private LinkCopier newCopier(LinkDefinition link) {
+        return new LinkCopier(
+                environment,
+                LinkClient.open(link, environment.ports().networks()),
+                history,
+                executor,
+                Objects.requireNonNull(copiedBytes.get(link.name())));
+    }
+
+    /** Serves LinkProgress. */
+    public CompletionStage<LinkProgressResponse> progress(LinkProgressRequest request) {
+        Set<UUID> ids = new HashSet<>(request.topics());
+        List<Partition> led = led(environment.image(), topic -> ids.contains(topic.id()));
+        return Stages.forEach(led, partition -> partition.linkedLog().state().thenApplyAsync(
+                        state -> Optional.ofNullable(state).map(known -> describe(partition, known)), executor))
+                .thenApply(all -> new LinkProgressResponse()
+                        .setPartitions(all.stream().flatMap(Optional::stream).toList()));
+    }
+
+    private LedPartition describe(Partition partition, LinkedLog.State state) {
+        PartitionView view = state.view();
+        LedPartition progress = new LedPartition()
+                .setTopicId(partition.key().topicId())
+                .setIndex(partition.key().index())
+                .setLeaderEpoch(view.leaderEpoch())
+                .setLogEnd(view.endOffset())
+                .setHighWatermark(view.highWatermark())
+                .setLastStableOffset(view.lastStableOffset())
+                .setSealed(state.sealed());
+        LinkedTopic link = partition.settings().link();
+        LinkBoundary boundary = state.boundary();
+        if (boundary != null) {
+            progress.setCopiedEnd(boundary.copiedEnd())
+                    .setBoundary(boundary.offset() < view.highWatermark() ? boundary.offset() : -1)
+                    .setAbortedProducers(aborted.getOrDefault(
+                            new CopyHistory.Key(boundary.copyId(), partition.key().index()), List.of()));
+        } else if (link != null && link.state() == LinkedTopic.State.COPYING) {
+            LinkCopier copier = copiers.get(link.link());
+            PartitionCopy copy = copier == null ? null : copier.copyOf(partition.key().id());
+            if (copy != null && copy.isFor(partition, view.leaderEpoch(), link)) {
+                copy.describe(progress);
+            } else {
+                progress.setProblem(unusable.get(link.link()));
+            }
+        }
+        return progress;
+    }
+
+    public void read(MetricSink sink) {
+        copiedBytes.forEach((link, bytes) -> sink.value(BrokerMetrics.LINK_COPIED_BYTES, bytes.get(), link));
+    }
+
+    public void stop() {
+        executor.execute(() -> {
+            stopped = true;
+            update();
+            copiers.values().forEach(LinkCopier::close);
+            copiers.clear();
+        });
+    }
+}

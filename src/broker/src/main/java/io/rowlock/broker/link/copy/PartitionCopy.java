@@ -1,0 +1,489 @@
+package io.rowlock.broker.link.copy;
+
+import io.rowlock.broker.partition.AppendOutcome;
+import io.rowlock.protocol.BufferRecords;
+import io.netty.buffer.ByteBuf;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.partition.LogStartOffsetManager;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.broker.link.source.SourceOffsets;
+import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.broker.link.source.SourceTopics;
+import java.util.UUID;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.link.CopyHistory.SourceEpoch;
+import io.rowlock.broker.link.source.SourceOffsets.Result;
+import io.rowlock.broker.link.source.SourceTopics.Leader;
+import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+
+/**
+ * Copies one partition for one local leader epoch. Confined to the link's executor.
+ *
+ * <p>It appends only after it has verified that the local log is a prefix of the source leader's. A leader never truncates its own log,
+ * and requests name the source's leader epoch, so that result holds until the epoch changes. After any failure, it starts again from the
+ * local log.
+ */
+final class PartitionCopy {
+
+    private static final System.Logger LOG = System.getLogger(PartitionCopy.class.getName());
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
+    private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(5);
+
+    /** A failure is reported once it has lasted longer than an election does. */
+    private static final long REPORT_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /** What the copy needs next. */
+    enum Step {
+        /** Waits for the local log, for PostgreSQL, or for a retry. */
+        BUSY,
+        /** Needs the end of its last batch's epoch in the source. */
+        CHECK_EPOCH,
+        /** Needs the source's batch at its last offset, because it does not know that epoch. */
+        CHECK_BATCH,
+        /** Needs the source's log start, because its offset is out of range. */
+        FIND_START,
+        FETCH,
+        /** Waits for an operator, or for another leader in the source. */
+        STOPPED
+    }
+
+    private final CopyContext context;
+    private final Partition partition;
+    private final int leaderEpoch;
+    private final LinkedTopic link;
+    private final SourcePartition id;
+    private final CopyHistory.Key key;
+    private final TombstoneDeadline tombstones;
+
+    private Leader source = Leader.NONE;
+    private Step step = Step.BUSY;
+
+    /** Raised at each restart, so that the results of earlier calls are dropped. */
+    private int attempt;
+
+    private boolean verified;
+
+    /** The log end offset after the appends that are under way. */
+    private long end;
+
+    /** Above {@link #end} if the source has deleted the records between them. */
+    private long fetchOffset;
+
+    private int lastSourceEpoch;
+    private @Nullable LastBatch lastBatch;
+
+    /** The stored announcement that covers the next batch, if it has that epoch. */
+    private @Nullable SourceEpoch announced;
+
+    private boolean raisingStart;
+    private boolean storingDeadline;
+
+    private @Nullable String problem;
+    private boolean needsOperator;
+    private long failingSinceNanos;
+
+    PartitionCopy(CopyContext context, Partition partition, int leaderEpoch, LinkedTopic link) {
+        this.context = context;
+        this.partition = partition;
+        this.leaderEpoch = leaderEpoch;
+        this.link = link;
+        this.id = new SourcePartition(partition.key().topic(), partition.key().index());
+        this.key = new CopyHistory.Key(link.copyId(), id.index());
+        this.tombstones = new TombstoneDeadline(partition);
+    }
+
+    boolean isFor(Partition replica, int epoch, LinkedTopic current) {
+        return replica == partition && epoch == leaderEpoch && current.copyId().equals(link.copyId());
+    }
+
+    SourcePartition id() {
+        return id;
+    }
+
+    UUID sourceTopicId() {
+        return link.sourceTopicId();
+    }
+
+    Leader source() {
+        return source;
+    }
+
+    Step step() {
+        return step;
+    }
+
+    int attempt() {
+        return attempt;
+    }
+
+    /** The argument of the request that the current step needs. */
+    long argument() {
+        return switch (step) {
+            case CHECK_EPOCH -> lastSourceEpoch;
+            case CHECK_BATCH -> end - 1;
+            case FIND_START -> SourceOffsets.LOG_START;
+            default -> fetchOffset;
+        };
+    }
+
+    void describe(LedPartition progress) {
+        boolean reported = needsOperator || context.nowNanos() - failingSinceNanos > REPORT_AFTER_NANOS;
+        progress.setVerified(verified)
+                .setSourceEpoch(source.epoch())
+                .setStopped(needsOperator)
+                .setProblem(reported ? problem : null);
+    }
+
+    void onMetadata(SourceTopics topics) {
+        String cause = topics.problem(id.topic(), link);
+        Leader next = topics.leader(id);
+        // Without topic ids, a lower epoch may also belong to a new topic. The verification finds that out.
+        boolean stale = next.epoch() < source.epoch() && !link.sourceTopicId().equals(SourceTopics.NO_ID);
+        if (cause != null) {
+            source = Leader.NONE;
+            stop(cause);
+        } else if (!stale && !next.equals(source)) {
+            source = next;
+            restart();
+        } else if (source.broker() < 0) {
+            restart();
+        }
+    }
+
+    /** Ignores all later results. */
+    void close() {
+        enter(Step.STOPPED);
+    }
+
+    private void enter(Step next) {
+        attempt++;
+        step = next;
+    }
+
+    private void restart() {
+        enter(Step.BUSY);
+        verified = false;
+        if (source.broker() < 0) {
+            note("the partition has no leader in the source", false);
+            context.markMetadataStale();
+            return;
+        }
+        then(partition.linkedLog().state(), state -> {
+            if (state == null || state.view().leaderEpoch() != leaderEpoch || state.boundary() != null) {
+                retry("the partition's leader is changing");
+            } else {
+                verify(state.view().leaderLog());
+            }
+        });
+    }
+
+    private void verify(LogSnapshot log) {
+        end = log.endOffset();
+        fetchOffset = end;
+        CopyHistory history = context.history().read(key);
+        tombstones.extendTo(history.tombstonesKeptUntil());
+        SourceEpoch last = history.epochAt(log.epochOf(end - 1), end - 1);
+        if (log.startOffset() == end) {
+            startWithoutRecords();
+        } else if (last != null
+                && last.sourceEpoch() >= 0
+                && source.epoch() >= 0
+                && last.timeline() == context.history().timeline()) {
+            lastSourceEpoch = last.sourceEpoch();
+            step = Step.CHECK_EPOCH;
+        } else {
+            then(CompletableFuture.supplyAsync(() -> LastBatch.read(log), context.environment().readers()), this::compare);
+        }
+    }
+
+    private void compare(LastBatch batch) {
+        if (batch.isGap()) {
+            startWithoutRecords();
+            return;
+        }
+        if (tombstones.keptUntil() < 0) {
+            tombstones.completeAt(Math.min(batch.maxTimestamp(), context.nowMillis()));
+        }
+        lastBatch = batch;
+        step = Step.CHECK_BATCH;
+    }
+
+    private void startWithoutRecords() {
+        tombstones.completeAt(context.nowMillis());
+        onVerified();
+    }
+
+    private void onVerified() {
+        verified = true;
+        step = Step.FETCH;
+    }
+
+    void onEpochEnd(Result result) {
+        if (result.error() != ErrorCode.NONE) {
+            onError(result.error());
+        } else if (lastSourceEpoch > source.epoch() && !link.sourceTopicId().equals(SourceTopics.NO_ID)) {
+            context.markMetadataStale();
+            retry("the source names a leader from before the last copied record");
+        } else if (result.epoch() == lastSourceEpoch && result.offset() >= end) {
+            onVerified();
+        } else {
+            diverged();
+        }
+    }
+
+    void onLogStart(Result result) {
+        if (result.error() != ErrorCode.NONE) {
+            onError(result.error());
+        } else if (result.offset() > end || (result.offset() == end && !verified)) {
+            // Every local record is about to be deleted, so none can belong to another history.
+            fetchOffset = result.offset();
+            onVerified();
+        } else {
+            diverged();
+        }
+    }
+
+    /** Takes no reference on the records. */
+    void onFetched(PartitionData data, long requestedAtMillis) {
+        ErrorCode error = ErrorCode.forCode(data.errorCode());
+        ByteBuf records = data.records() instanceof BufferRecords received ? received.buffer() : Unpooled.EMPTY_BUFFER;
+        if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
+            step = Step.FIND_START;
+        } else if (error != ErrorCode.NONE) {
+            onError(error);
+        } else {
+            try {
+                if (step == Step.CHECK_BATCH) {
+                    checkBatch(SourceBatches.completeBatch(records, records.readerIndex()));
+                } else {
+                    onRecords(SourceBatches.of(records, end, leaderEpoch), data, requestedAtMillis);
+                }
+            } catch (IllegalArgumentException e) {
+                stop("the source has sent a batch that cannot be copied: " + e.getMessage()
+                        + ". Delete the records up to it in the source, and pause and resume the link");
+            }
+        }
+    }
+
+    private void checkBatch(@Nullable RecordBatch batch) {
+        if (batch == null) {
+            note("the source has not returned its record at offset " + (end - 1) + ", which is the last one here", false);
+        } else if (Objects.requireNonNull(lastBatch).matches(batch)) {
+            onVerified();
+        } else {
+            diverged();
+        }
+    }
+
+    private void onRecords(@Nullable SourceBatches batches, PartitionData data, long requestedAtMillis) {
+        tombstones.onSourceEnd(data.highWatermark(), requestedAtMillis);
+        // The source's log may start in the middle of a batch.
+        long resumeAt = batches != null
+                ? Math.min(fetchOffset, batches.baseOffset())
+                : data.highWatermark() <= fetchOffset ? fetchOffset : end;
+        if (resumeAt > end) {
+            skipTo(resumeAt);
+            return;
+        }
+        if (batches == null) {
+            recovered();
+        } else if (batches.baseOffset() < end) {
+            diverged();
+        } else if (batches.thinned() && tombstones.hasPassed(context.nowMillis())) {
+            stop("the copy was behind for longer than delete.retention.ms, and the source has compacted records that it lacks."
+                    + " It may have missed tombstones. " + SourceTopics.remedy(id.topic()));
+        } else {
+            append(batches);
+        }
+        followLogStart(data.logStartOffset());
+        storeDeadlineIfDue();
+    }
+
+    private void append(SourceBatches batches) {
+        ByteBuf bytes = batches.bytes().retain();
+        int size = bytes.readableBytes();
+        context.addUnconfirmed(size);
+        if (announced != null && announced.sourceEpoch() == batches.sourceEpoch()) {
+            write(bytes, batches.nextOffset());
+            return;
+        }
+        // The outcome of a failed write is unknown, so the earlier announcement no longer counts.
+        announced = null;
+        step = Step.BUSY;
+        int current = attempt;
+        SourceEpoch next = context.history().announce(leaderEpoch, end, batches.sourceEpoch());
+        CopyHistory news = new CopyHistory(tombstones.keptUntil(), List.of(next));
+        context.whenDone(context.history().add(key, news), (done, failure) -> {
+            if (failure == null && current == attempt) {
+                announced = next;
+                step = Step.FETCH;
+                write(bytes, batches.nextOffset());
+                return;
+            }
+            bytes.release();
+            context.addUnconfirmed(-size);
+            if (failure != null && current == attempt) {
+                retry("cannot store the source's leader epoch in PostgreSQL: " + LinkException.describe(failure));
+            }
+        });
+    }
+
+    /** The next fetch does not wait for the result. If this append fails, the log rejects those after it. */
+    private void write(ByteBuf bytes, long nextOffset) {
+        int size = bytes.readableBytes();
+        CompletionStage<AppendOutcome> outcome = partition.linkedLog().append(link.copyId(), leaderEpoch, end, bytes);
+        end = nextOffset;
+        fetchOffset = nextOffset;
+        context.whenDone(outcome, (result, failure) -> context.addUnconfirmed(-size));
+        then(outcome, result -> {
+            if (result.error() == ErrorCode.NONE) {
+                context.onCopied(size);
+                recovered();
+            } else {
+                retry("cannot append: " + Objects.requireNonNullElse(result.message(), result.error()));
+            }
+        });
+    }
+
+    /**
+     * Moves the log end over records that the source has deleted, with a batch that takes the last deleted offset. The local records
+     * are deleted first: that batch ends their open transactions, whose markers are gone, and would expose them as committed.
+     */
+    private void skipTo(long offset) {
+        PartitionView view = partition.view();
+        if (view.checkLeader(leaderEpoch) != ErrorCode.NONE || view.highWatermark() < end) {
+            retry("the copy's last records are not committed yet");
+            return;
+        }
+        enter(Step.BUSY);
+        announced = null;
+        LinkEnvironment node = context.environment();
+        then(node.logStarts().deleteRecords(partition, view.leaderLog(), end, node.pause(DELETE_TIMEOUT)), deleted -> {
+            if (deleted.error() != ErrorCode.NONE) {
+                retry("cannot delete the records that the source has deleted: " + deleted.error());
+                return;
+            }
+            ByteBuf gap = new LinkBoundary(LinkBoundary.GAP, end, offset - 1).toBatch(leaderEpoch, context.nowMillis());
+            CopyHistory unknown = new CopyHistory(-1, List.of(context.history().announce(leaderEpoch, end, -1)));
+            then(context.history().add(key, unknown), stored -> then(
+                    partition.linkedLog().append(link.copyId(), leaderEpoch, end, gap),
+                    result -> retry("the source has deleted the records before offset " + offset)));
+        });
+    }
+
+    private void followLogStart(long sourceStart) {
+        PartitionView view = partition.view();
+        long start = Math.min(sourceStart, view.highWatermark());
+        if (!verified
+                || raisingStart
+                || view.checkLeader(leaderEpoch) != ErrorCode.NONE
+                || start <= view.leaderLog().startOffset()) {
+            return;
+        }
+        raisingStart = true;
+        LogStartOffsetManager starts = context.environment().logStarts();
+        context.whenDone(starts.dropSegmentsBefore(partition, view.leaderLog(), start), (done, failure) -> {
+            raisingStart = false;
+            if (failure != null) {
+                note("cannot advance the log start offset: " + LinkException.describe(failure), false);
+            }
+        });
+    }
+
+    private void storeDeadlineIfDue() {
+        if (storingDeadline || !tombstones.shouldReplace(context.history().read(key).tombstonesKeptUntil())) {
+            return;
+        }
+        storingDeadline = true;
+        context.whenDone(context.history().add(key, new CopyHistory(tombstones.keptUntil(), List.of())), (done, failure) -> {
+            storingDeadline = false;
+            if (failure != null) {
+                LOG.log(System.Logger.Level.DEBUG, "Cannot store the progress of linked partition " + partition, failure);
+            }
+        });
+    }
+
+    /** The source has rejected a request for this partition. */
+    void onError(ErrorCode error) {
+        context.markMetadataStale();
+        if (error == ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+            note(SourceTopics.missingRight(id.topic()), true);
+            restartLater();
+        } else {
+            retry("the source responds with " + error);
+        }
+    }
+
+    /** Starts again after a delay. */
+    void retry(String cause) {
+        note(cause, false);
+        restartLater();
+    }
+
+    private void restartLater() {
+        enter(Step.BUSY);
+        then(context.environment().pause(RETRY_DELAY), done -> restart());
+    }
+
+    private void diverged() {
+        stop("the source no longer has the record at offset " + (end - 1) + " that was copied. It has truncated its log,"
+                + " as after an unclean election. " + SourceTopics.remedy(id.topic()));
+    }
+
+    private void stop(String cause) {
+        enter(Step.STOPPED);
+        verified = false;
+        note(cause, true);
+    }
+
+    /** Records a failure without changing the step. */
+    void note(String cause, boolean operator) {
+        if (operator && !cause.equals(problem)) {
+            LOG.log(System.Logger.Level.WARNING, "Link {0} has stopped copying {1}: {2}", link.link(), id, cause);
+        }
+        if (problem == null) {
+            failingSinceNanos = context.nowNanos();
+        }
+        // A lost connection must not hide why the copy has stopped.
+        if (operator || step != Step.STOPPED) {
+            problem = cause;
+            needsOperator = operator;
+        }
+    }
+
+    private void recovered() {
+        problem = null;
+        needsOperator = false;
+    }
+
+    /** Continues with the stage's result, unless the copy has started again meanwhile. */
+    private <T> void then(CompletionStage<T> stage, Consumer<T> next) {
+        int current = attempt;
+        context.whenDone(stage, (result, failure) -> {
+            if (current != attempt) {
+                return;
+            }
+            if (failure == null) {
+                next.accept(result);
+            } else {
+                retry(LinkException.describe(failure));
+            }
+        });
+    }
+}

@@ -1,0 +1,196 @@
+package io.rowlock.broker.link.copy;
+
+import java.util.ArrayList;
+import java.util.function.BiConsumer;
+import java.util.Comparator;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.FetchRequest;
+import io.rowlock.protocol.message.FetchResponse;
+import java.util.HashMap;
+import java.util.HashSet;
+import io.rowlock.broker.link.source.LinkException;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.net.peer.ReceivedRecords;
+import java.util.Set;
+import io.rowlock.broker.link.source.SourceOffsets;
+import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.broker.link.source.SourceRequest;
+import io.rowlock.broker.link.source.SourceTopics;
+import java.util.UUID;
+import io.rowlock.broker.link.copy.PartitionCopy.Step;
+import io.rowlock.broker.link.source.SourceOffsets.Query;
+import io.rowlock.broker.link.source.SourceOffsets.Result;
+import io.rowlock.protocol.Records;
+import io.rowlock.protocol.message.FetchRequest.FetchPartition;
+import io.rowlock.protocol.message.FetchRequest.FetchTopic;
+import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;
+import io.rowlock.protocol.message.FetchResponse.PartitionData;
+
+/**
+ * Sends the requests of the copies whose leader is one broker of the source, one request at a time. Confined to the link's executor.
+ *
+ * <p>It fetches as a {@code read_uncommitted} consumer, because the last stable offset would hide markers beyond it. It uses no fetch
+ * session, so every response has each partition's log start offset.
+ */
+final class SourceFetcher {
+
+    private static final int IDLE_WAIT_MILLIS = 500;
+
+    /** Applies while a partition is missing from the request, and may want to join the next one. */
+    private static final int BUSY_WAIT_MILLIS = 25;
+
+    private static final int PARTITION_BYTES_MAX = 2 << 20;
+    private static final int FIRST_VERSION_WITH_IDS = 13;
+
+    /** A copy as it was when a request was sent. */
+    private record Sent(PartitionCopy copy, int attempt) {
+        boolean isCurrent() {
+            return copy.attempt() == attempt;
+        }
+    }
+
+    private final CopyContext context;
+    private final int broker;
+    private final List<PartitionCopy> copies = new ArrayList<>();
+    private boolean inFlight;
+
+    SourceFetcher(CopyContext context, int broker) {
+        this.context = context;
+        this.broker = broker;
+    }
+
+    void assign(List<PartitionCopy> led) {
+        if (!new HashSet<>(led).equals(new HashSet<>(copies))) {
+            copies.clear();
+            copies.addAll(led);
+        }
+    }
+
+    /** Sends the next request, unless one is in flight or no copy needs one. */
+    void run() {
+        if (inFlight) {
+            return;
+        }
+        List<Sent> epochs = at(Step.CHECK_EPOCH);
+        List<Sent> starts = at(Step.FIND_START);
+        if (!epochs.isEmpty()) {
+            await(epochs, SourceOffsets.epochEnds(context.source(), broker, queries(epochs)), results ->
+                    dispatch(epochs, results, PartitionCopy::onEpochEnd));
+        } else if (!starts.isEmpty()) {
+            await(starts, SourceOffsets.list(context.source(), broker, queries(starts)), results ->
+                    dispatch(starts, results, PartitionCopy::onLogStart));
+        } else if (context.mayFetch()) {
+            fetch(at(Step.FETCH, Step.CHECK_BATCH));
+        }
+    }
+
+    private List<Sent> at(Step... steps) {
+        List<Step> wanted = List.of(steps);
+        return copies.stream()
+                .filter(copy -> wanted.contains(copy.step()) && copy.source().broker() == broker)
+                .map(copy -> new Sent(copy, copy.attempt()))
+                .toList();
+    }
+
+    private static List<Query> queries(List<Sent> all) {
+        return all.stream()
+                .map(Sent::copy)
+                .map(copy -> new Query(copy.id(), copy.source().epoch(), copy.argument()))
+                .toList();
+    }
+
+    private static void dispatch(
+            List<Sent> all, Map<SourcePartition, Result> results, BiConsumer<PartitionCopy, Result> handler) {
+        all.stream()
+                .filter(Sent::isCurrent)
+                .forEach(sent -> handler.accept(sent.copy(), results.getOrDefault(sent.copy().id(), Result.MISSING)));
+    }
+
+    private void fetch(List<Sent> all) {
+        if (all.isEmpty()) {
+            return;
+        }
+        List<FetchTopic> topics = new ArrayList<>();
+        for (Sent sent : all) {
+            PartitionCopy copy = sent.copy();
+            if (topics.isEmpty() || !topics.get(topics.size() - 1).topic().equals(copy.id().topic())) {
+                topics.add(new FetchTopic()
+                        .setTopic(copy.id().topic())
+                        .setTopicId(copy.sourceTopicId())
+                        .setPartitions(new ArrayList<>()));
+            }
+            topics.get(topics.size() - 1)
+                    .partitions()
+                    .add(new FetchPartition()
+                            .setPartition(copy.id().index())
+                            .setCurrentLeaderEpoch(copy.source().epoch())
+                            .setFetchOffset(copy.argument())
+                            .setPartitionMaxBytes(PARTITION_BYTES_MAX));
+        }
+        FetchRequest request = new FetchRequest()
+                .setMaxWaitMs(at(Step.BUSY).isEmpty() ? IDLE_WAIT_MILLIS : BUSY_WAIT_MILLIS)
+                .setMinBytes(1)
+                .setMaxBytes(context.responseBytesMax())
+                .setTopics(topics);
+        boolean hasIds = topics.stream().noneMatch(topic -> topic.topicId().equals(SourceTopics.NO_ID));
+        long requestedAt = context.nowMillis();
+        SourceRequest<FetchResponse> versions =
+                SourceRequest.of(request, 9, hasIds ? 16 : FIRST_VERSION_WITH_IDS - 1, FetchResponse.class);
+        await(all, context.source().send(broker, versions), response -> {
+            try {
+                onFetched(all, topics, response, requestedAt);
+            } finally {
+                ReceivedRecords.release(response);
+            }
+        });
+    }
+
+    private void onFetched(List<Sent> all, List<FetchTopic> topics, FetchResponse response, long requestedAt) {
+        Map<UUID, String> names = new HashMap<>();
+        topics.forEach(topic -> names.put(topic.topicId(), topic.topic()));
+        Map<SourcePartition, PartitionData> received = new HashMap<>();
+        for (FetchableTopicResponse topic : response.responses()) {
+            String name = topic.topic().isEmpty() ? names.getOrDefault(topic.topicId(), "") : topic.topic();
+            topic.partitions().forEach(data -> received.put(new SourcePartition(name, data.partitionIndex()), data));
+        }
+        long bytes = 0;
+        Set<PartitionCopy> served = new HashSet<>();
+        for (Sent sent : all) {
+            PartitionData data = received.get(sent.copy().id());
+            Records records = data == null ? null : data.records();
+            if (records != null && records.sizeInBytes() > 0) {
+                bytes += records.sizeInBytes();
+                served.add(sent.copy());
+            }
+            if (sent.isCurrent() && data != null) {
+                sent.copy().onFetched(data, requestedAt);
+            } else if (sent.isCurrent() && response.errorCode() != 0) {
+                sent.copy().onError(ErrorCode.forCode(response.errorCode()));
+            }
+        }
+        // The broker fills a response in the order of the request, so those that it has served go last.
+        copies.sort(Comparator.comparing(served::contains));
+        context.onReceived(bytes);
+        if (response.throttleTimeMs() > 0) {
+            inFlight = true;
+            context.after(Duration.ofMillis(response.throttleTimeMs()), () -> inFlight = false);
+        }
+    }
+
+    private <R> void await(List<Sent> all, CompletionStage<R> response, Consumer<R> handler) {
+        inFlight = true;
+        context.whenDone(response, (result, failure) -> {
+            inFlight = false;
+            if (failure == null) {
+                handler.accept(result);
+            } else {
+                context.markMetadataStale();
+                all.stream().filter(Sent::isCurrent).forEach(sent -> sent.copy().retry(LinkException.describe(failure)));
+            }
+        });
+    }
+}

@@ -1,0 +1,33 @@
+package io.rowlock.broker.link.source;
+
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.protocol.link.LinkSettingNames;
+import java.util.Map;
+import java.util.Objects;
+import io.rowlock.net.peer.PeerNetwork;
+import java.util.TreeMap;
+
+/** One version of a link's definition, with its connections. The owner closes them. */
+public record LinkClient(LinkDefinition definition, LinkSettings settings, SourceCluster source) {
+
+    /**
+     * Connects to nothing yet.
+     *
+     * @throws LinkException if a setting is invalid
+     */
+    public static LinkClient open(LinkDefinition definition, SourceNetworks networks) {
+        LinkSettings settings = LinkSettings.parse(definition.settings());
+        Map<String, String> security = new TreeMap<>(definition.settings());
+        security.keySet().removeIf(name -> !LinkSettingNames.isSecurity(name));
+        PeerNetwork network;
+        try {
+            network = networks.open(security);
+        } catch (IllegalArgumentException e) {
+            throw LinkException.invalid(LinkException.describe(e));
+        }
+        String servers = Objects.requireNonNull(definition.settings().get(LinkSettingNames.SOURCE));
+        String clusterId = definition.sourceClusterId();
+        return new LinkClient(
+                definition, settings, new SourceCluster(network, servers, clusterId.isEmpty() ? null : clusterId));
+    }
+}

@@ -1,0 +1,62 @@
+package io.rowlock.broker.link.source;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+import io.rowlock.regex.RejectedPatternException;
+import java.util.Set;
+import io.rowlock.broker.cluster.image.TopicNames;
+import java.util.TreeSet;
+import io.rowlock.regex.UserPattern;
+
+/** Selects topics or groups by their names, and by regular expressions for a whole name. Immutable. */
+public final class NameSelector implements Predicate<String> {
+
+    private static final int NAMES_MAX = 1_000;
+    private static final int PATTERNS_MAX = 32;
+
+    private final Set<String> names = new TreeSet<>();
+    private final List<UserPattern> patterns = new ArrayList<>();
+
+    /**
+     * @param lines one entry on each line. An entry that is a legal topic name matches only itself, although it may contain a period
+     * @throws LinkException if an expression is invalid, or there are too many entries
+     */
+    NameSelector(String setting, String lines) {
+        for (String line : lines.lines().map(String::strip).filter(text -> !text.isEmpty()).toList()) {
+            if (TopicNames.problem(line) == null) {
+                names.add(line);
+            } else {
+                patterns.add(compile(setting, line));
+            }
+            if (names.size() > NAMES_MAX || patterns.size() > PATTERNS_MAX) {
+                throw LinkException.invalid(setting + " may have at most " + NAMES_MAX + " names and " + PATTERNS_MAX
+                        + " regular expressions");
+            }
+        }
+    }
+
+    private static UserPattern compile(String setting, String expression) {
+        try {
+            return UserPattern.compile(expression);
+        } catch (RejectedPatternException e) {
+            throw LinkException.invalid("cannot use " + expression + " in " + setting + ": " + e.getMessage()
+                    + (expression.startsWith("*") ? " Write .* to match any text" : ""));
+        }
+    }
+
+    /** The entries that are not regular expressions. */
+    public Set<String> names() {
+        return Collections.unmodifiableSet(names);
+    }
+
+    boolean isEmpty() {
+        return names.isEmpty() && patterns.isEmpty();
+    }
+
+    @Override
+    public boolean test(String name) {
+        return names.contains(name) || patterns.stream().anyMatch(pattern -> pattern.matches(name));
+    }
+}

@@ -1,0 +1,209 @@
+package io.rowlock.broker.link.source;
+
+import io.rowlock.protocol.ApiKey;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.FindCoordinatorRequest;
+import io.rowlock.protocol.message.FindCoordinatorResponse;
+import java.util.function.Function;
+import java.util.HashSet;
+import java.util.List;
+import io.rowlock.protocol.message.ListGroupsRequest;
+import io.rowlock.protocol.message.ListGroupsResponse;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.protocol.message.OffsetFetchRequest;
+import io.rowlock.protocol.message.OffsetFetchResponse;
+import java.util.function.Predicate;
+import java.util.Set;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
+
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/** Reads the committed offsets of the source's groups. One read may run at a time. */
+public final class SourceGroups {
+
+    private static final int GROUPS_PER_REQUEST = 100;
+    private static final int FIRST_BATCHED_VERSION = 8;
+
+    /** One committed offset. */
+    public record Offset(SourcePartition partition, long offset, String metadata) {}
+
+    /**
+     * @param offsets by group; without the groups that have none
+     * @param failed says for each group why its offsets could not be read
+     * @param withMembers the groups that have members in the source
+     * @param shareGroups their progress is not made of committed offsets, and is not read
+     */
+    public record Reading(
+            Map<String, List<Offset>> offsets,
+            Map<String, String> failed,
+            Set<String> withMembers,
+            Set<String> shareGroups) {
+
+        private Reading() {
+            this(
+                    new ConcurrentSkipListMap<>(),
+                    new ConcurrentSkipListMap<>(),
+                    new ConcurrentSkipListSet<>(),
+                    new ConcurrentSkipListSet<>());
+        }
+    }
+
+    private final SourceCluster source;
+    private final Predicate<String> selected;
+
+    /** A group is missing from the lists while its coordinator moves or is down. Such a group must not look deleted. */
+    private volatile Set<String> known = Set.of();
+
+    public SourceGroups(SourceCluster source, Predicate<String> selected) {
+        this.source = source;
+        this.selected = selected;
+    }
+
+    /**
+     * Queries the brokers of the last metadata.
+     *
+     * @param stable whether a group fails while a transaction has pending offsets in it
+     */
+    public CompletionStage<Reading> read(boolean stable) {
+        Reading reading = new Reading();
+        Set<String> unlisted = new ConcurrentSkipListSet<>(known);
+        return Stages.forEach(source.brokers(), broker -> list(broker, reading).thenCompose(groups -> {
+                    groups.forEach(unlisted::remove);
+                    return fetch(broker, groups, stable, reading);
+                }))
+                .thenCompose(listed -> inTurn(unlisted, group -> findAndFetch(group, stable, reading)))
+                .thenApply(done -> {
+                    Set<String> seen = new HashSet<>(reading.offsets().keySet());
+                    seen.addAll(reading.failed().keySet());
+                    known = seen;
+                    return reading;
+                });
+    }
+
+    private CompletionStage<List<String>> list(int broker, Reading reading) {
+        return source.send(broker, SourceRequest.of(new ListGroupsRequest(), 2, 5, ListGroupsResponse.class))
+                .thenApply(response -> {
+                    if (response.errorCode() != 0) {
+                        throw LinkException.unavailable("broker " + broker + " of the source cannot list its groups: "
+                                + ErrorCode.forCode(response.errorCode()));
+                    }
+                    List<String> groups = new ArrayList<>();
+                    for (ListedGroup group : response.groups()) {
+                        if (!selected.test(group.groupId())) {
+                            continue;
+                        }
+                        if (group.groupType().equalsIgnoreCase("share")) {
+                            reading.shareGroups().add(group.groupId());
+                            continue;
+                        }
+                        groups.add(group.groupId());
+                        if (!Set.of("", "Empty", "Dead").contains(group.groupState())) {
+                            reading.withMembers().add(group.groupId());
+                        }
+                    }
+                    return groups;
+                });
+    }
+
+    private CompletionStage<Void> findAndFetch(String group, boolean stable, Reading reading) {
+        FindCoordinatorRequest request = new FindCoordinatorRequest().setKey(group);
+        return source.sendToAny(SourceRequest.of(request, 1, 3, FindCoordinatorResponse.class))
+                .thenCompose(response -> {
+                    if (response.errorCode() == 0) {
+                        return fetch(response.nodeId(), List.of(group), stable, reading);
+                    }
+                    add(reading, group, response.errorCode(), List.of());
+                    return CompletableFuture.completedFuture(null);
+                });
+    }
+
+    private CompletionStage<Void> fetch(int broker, List<String> groups, boolean stable, Reading reading) {
+        List<List<String>> chunks = new ArrayList<>();
+        for (int from = 0; from < groups.size(); from += GROUPS_PER_REQUEST) {
+            chunks.add(groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_REQUEST)));
+        }
+        return inTurn(chunks, chunk -> fetchMany(broker, chunk, stable, reading).exceptionallyCompose(failure ->
+                Stages.cause(failure) instanceof LinkException e && e.error() == ErrorCode.UNSUPPORTED_VERSION
+                        ? inTurn(chunk, group -> fetchOne(broker, group, stable, reading))
+                        : CompletableFuture.failedFuture(failure)));
+    }
+
+    private CompletionStage<Void> fetchMany(int broker, List<String> groups, boolean stable, Reading reading) {
+        OffsetFetchRequest request = new OffsetFetchRequest()
+                .setRequireStable(stable)
+                .setGroups(groups.stream()
+                        .map(group -> new OffsetFetchRequestGroup().setGroupId(group).setTopics(null))
+                        .toList());
+        return source.send(broker, SourceRequest.of(request, FIRST_BATCHED_VERSION, 9, OffsetFetchResponse.class))
+                .thenAccept(response -> response.groups().forEach(group -> {
+                    List<Fetched> all = new ArrayList<>();
+                    group.topics().forEach(topic -> topic.partitions().forEach(each -> all.add(new Fetched(
+                            new SourcePartition(topic.name(), each.partitionIndex()),
+                            each.committedOffset(),
+                            each.metadata(),
+                            each.errorCode()))));
+                    add(reading, group.groupId(), group.errorCode(), all);
+                }));
+    }
+
+    /** For brokers before Kafka 3.0. */
+    private CompletionStage<Void> fetchOne(int broker, String group, boolean stable, Reading reading) {
+        SourceRequest<OffsetFetchResponse> request = new SourceRequest<>(
+                ApiKey.OFFSET_FETCH,
+                5,
+                FIRST_BATCHED_VERSION - 1,
+                version -> new OffsetFetchRequest()
+                        .setGroupId(group)
+                        .setTopics(null)
+                        .setRequireStable(stable && version == FIRST_BATCHED_VERSION - 1),
+                OffsetFetchResponse.class);
+        return source.send(broker, request).thenAccept(response -> {
+            List<Fetched> all = new ArrayList<>();
+            response.topics().forEach(topic -> topic.partitions().forEach(each -> all.add(new Fetched(
+                    new SourcePartition(topic.name(), each.partitionIndex()),
+                    each.committedOffset(),
+                    each.metadata(),
+                    each.errorCode()))));
+            add(reading, group, response.errorCode(), all);
+        });
+    }
+
+    private record Fetched(SourcePartition partition, long offset, @Nullable String metadata, short error) {}
+
+    private static void add(Reading reading, String group, short groupError, List<Fetched> all) {
+        ErrorCode error = ErrorCode.forCode(all.stream()
+                .map(Fetched::error)
+                .filter(code -> code != 0)
+                .findFirst()
+                .orElse(groupError));
+        List<Offset> offsets = all.stream()
+                .filter(each -> each.offset() >= 0)
+                .map(each -> new Offset(each.partition(), each.offset(), Objects.requireNonNullElse(each.metadata(), "")))
+                .toList();
+        if (error == ErrorCode.GROUP_AUTHORIZATION_FAILED) {
+            reading.failed()
+                    .put(group, "the source denies access. Grant the link's user Describe on the group, or select other groups");
+        } else if (error != ErrorCode.NONE && error != ErrorCode.GROUP_ID_NOT_FOUND) {
+            reading.failed().put(group, "the source cannot return its offsets now: " + error);
+        } else if (!offsets.isEmpty()) {
+            reading.offsets().put(group, offsets);
+        }
+    }
+
+    private static <T> CompletionStage<Void> inTurn(Collection<T> items, Function<T, CompletionStage<Void>> call) {
+        CompletionStage<Void> last = CompletableFuture.completedFuture(null);
+        for (T item : items) {
+            last = last.thenCompose(done -> call.apply(item));
+        }
+        return last;
+    }
+}

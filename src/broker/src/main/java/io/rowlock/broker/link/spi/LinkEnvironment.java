@@ -1,0 +1,66 @@
+package io.rowlock.broker.link.spi;
+
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.ports.Clock;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import java.util.concurrent.Executor;
+import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.partition.LogStartOffsetManager;
+import java.util.function.LongFunction;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.ports.RandomSource;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
+import java.util.function.Supplier;
+
+/**
+ * The parts of a node that links use. Thread-safe.
+ *
+ * @param catchUp completes when the image has every change that was committed before the call
+ * @param applied completes when the image has that version, and the open partitions have its settings
+ * @param readers a pool that may block on the disk
+ */
+public record LinkEnvironment(
+        int nodeId,
+        Supplier<MetadataImage> images,
+        Supplier<CompletionStage<Void>> catchUp,
+        LongFunction<CompletionStage<Void>> applied,
+        MetadataStore store,
+        Supplier<BrokerSettings> settings,
+        ReplicaManager partitions,
+        LogStartOffsetManager logStarts,
+        GroupCoordinator groups,
+        PeerRequests peers,
+        Executor readers,
+        Clock clock,
+        Scheduler scheduler,
+        RandomSource random,
+        LinkPorts ports) {
+
+    public MetadataImage image() {
+        return images.get();
+    }
+
+    /** Runs a rule on the metadata entries, and completes when this node has applied the result. */
+    public CompletionStage<Void> updateEntries(Consumer<EntryEditor> rule) {
+        return Stages.call(() -> store.updateEntries(entries -> {
+                    rule.accept(entries);
+                    return true;
+                }))
+                .thenCompose(committed -> applied.apply(committed.version()));
+    }
+
+    /** Completes after {@code delay}. */
+    public CompletionStage<Void> pause(Duration delay) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        scheduler.schedule(delay, () -> over.complete(null));
+        return over;
+    }
+}

@@ -1,0 +1,194 @@
+package io.rowlock.broker.partition;
+
+import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.AppendOrigin;
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.time.Duration;
+import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import io.rowlock.protocol.record.RecordBatch;
+import java.util.UUID;
+import io.netty.buffer.Unpooled;
+
+/**
+ * A link's access to the leader's log of a partition. It also decides when that log is read-only for everybody else.
+ *
+ * <p>Any thread may call the public methods. Their results complete on the owner, and never exceptionally.
+ */
+public final class LinkedLog {
+
+    private static final Duration BOUNDARY_TIMEOUT = Duration.ofSeconds(5);
+    private static final short ACKS_LEADER = 1;
+
+    /**
+     * The leader's state after it has written all earlier appends.
+     *
+     * @param boundary the boundary of the topic's current copy, even if it is not committed yet
+     */
+    public record State(PartitionView view, @Nullable LinkBoundary boundary, boolean readOnly, boolean sealed) {}
+
+    private final Partition partition;
+    private final ReplicaLog log;
+
+    LinkedLog(Partition partition, ReplicaLog log) {
+        this.partition = partition;
+        this.log = log;
+    }
+
+    /**
+     * Whether the log still belongs to the source. The boundary decides, and not the metadata, which a restore may have rolled back.
+     * A record of a local producer follows the boundary, so no replica has that record without it.
+     */
+    boolean isReadOnly() {
+        LinkedTopic link = partition.settings().link();
+        if (link == null || boundary(link) != null) {
+            return false;
+        }
+        if (!link.state().isFinal()) {
+            return true;
+        }
+        // A replica that began behind the boundary never saw it. One that was elected uncleanly may end before it.
+        int index = partition.key().index();
+        return index < link.boundaries().size()
+                && log.endOffset() <= link.boundaries().get(index);
+    }
+
+    private @Nullable LinkBoundary boundary(@Nullable LinkedTopic link) {
+        LinkBoundary last = log.boundary();
+        return link != null && last != null && last.copyId().equals(link.copyId()) ? last : null;
+    }
+
+    /** Rejects an append that a link or a seal forbids. Returns whether it did. */
+    boolean reject(PartitionAppend append) {
+        LinkedTopic link = partition.settings().link();
+        String topic = partition.key().topic();
+        if (link != null && append.origin() != AppendOrigin.LINK && isReadOnly()) {
+            append.reject(
+                    link.state() == LinkedTopic.State.COPYING
+                            ? ErrorCode.POLICY_VIOLATION
+                            : ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                    "topic " + topic + " is read-only, because the link " + link.link()
+                            + " copies it. Produce to the source, or run rowlock link promote");
+            return true;
+        }
+        if (partition.settings().sealed() && append.origin() == AppendOrigin.CLIENT) {
+            append.reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "topic " + topic + " is sealed for a move to another cluster. Produce there, or run rowlock link unseal");
+            return true;
+        }
+        return false;
+    }
+
+    /** Completes with null unless this replica is the leader. */
+    public CompletionStage<@Nullable State> state() {
+        CompletableFuture<@Nullable State> result = new CompletableFuture<>();
+        asLeader(
+                leader -> {
+                    PartitionSettings settings = partition.settings();
+                    result.complete(
+                            new State(partition.view(), boundary(settings.link()), isReadOnly(), settings.sealed()));
+                },
+                () -> result.complete(null));
+        return result;
+    }
+
+    /**
+     * Appends batches of the source. Completes when this replica has confirmed them.
+     *
+     * @param logEnd the offset at which the log must end
+     * @param batches validated, and stamped with {@code leaderEpoch}; this method takes over the reference
+     */
+    public CompletionStage<AppendOutcome> append(UUID copyId, int leaderEpoch, long logEnd, ByteBuf batches) {
+        CompletableFuture<AppendOutcome> result = new CompletableFuture<>();
+        PartitionAppend append = newAppend(batches, ACKS_LEADER, result);
+        Runnable reject = () -> append.reject(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader or its log has changed");
+        asLeader(
+                leader -> {
+                    if (isCopying(copyId) && leader.epoch() == leaderEpoch && log.endOffset() == logEnd) {
+                        partition.stageNow(append);
+                    } else {
+                        reject.run();
+                    }
+                },
+                reject);
+        return result;
+    }
+
+    private boolean isCopying(UUID copyId) {
+        LinkedTopic link = partition.settings().link();
+        return link != null
+                && link.copyId().equals(copyId)
+                && link.state() == LinkedTopic.State.COPYING
+                && boundary(link) == null;
+    }
+
+    /**
+     * Aborts the open transactions and appends the boundary, if the topic has left the copying state and the log has none. Call it again
+     * until {@link #state} shows a boundary.
+     *
+     * @return the producers whose transactions it has aborted
+     */
+    public CompletionStage<List<Long>> writeBoundary() {
+        CompletableFuture<List<Long>> aborted = new CompletableFuture<>();
+        asLeader(
+                leader -> {
+                    LinkedTopic link = partition.settings().link();
+                    boolean due = link != null && link.state() != LinkedTopic.State.COPYING && isReadOnly();
+                    aborted.complete(link != null && due ? stageBoundary(link, leader.epoch()) : List.of());
+                },
+                () -> aborted.complete(List.of()));
+        return aborted;
+    }
+
+    private List<Long> stageBoundary(LinkedTopic link, int leaderEpoch) {
+        List<ActiveProducer> open = log.openTransactions();
+        long now = partition.owner().clock().wallMillis();
+        long offset = log.endOffset();
+        List<ByteBuf> batches = new ArrayList<>();
+        for (ActiveProducer producer : open) {
+            RecordBatch marker = new RecordBatch(new EndTransactionMarker(false, Math.max(0, producer.coordinatorEpoch()))
+                    .toBatch(producer.producerId(), producer.epoch(), now));
+            marker.setBaseOffset(offset++);
+            marker.setPartitionLeaderEpoch(leaderEpoch);
+            batches.add(marker.buffer());
+        }
+        batches.add(new LinkBoundary(link.copyId(), log.endOffset(), offset).toBatch(leaderEpoch, now));
+        ByteBuf all = Unpooled.copiedBuffer(batches.toArray(ByteBuf[]::new));
+        return partition.stageNow(newAppend(all, PartitionAppend.ACKS_ALL, new CompletableFuture<>()))
+                ? open.stream().map(ActiveProducer::producerId).toList()
+                : List.of();
+    }
+
+    private PartitionAppend newAppend(ByteBuf batches, short acks, CompletableFuture<AppendOutcome> result) {
+        long deadline = partition.owner().nowNanos() + BOUNDARY_TIMEOUT.toNanos();
+        PartitionAppend append = new PartitionAppend(partition, batches, acks, deadline, result::complete);
+        append.setOrigin(AppendOrigin.LINK);
+        return append;
+    }
+
+    /** Runs {@code task} with nothing staged. Runs {@code otherwise} if this replica is not a writable leader, or if the task fails. */
+    private void asLeader(Consumer<LeaderRole> task, Runnable otherwise) {
+        partition.owner().execute(() -> {
+            try {
+                partition.writeStaged();
+                LeaderRole leader = partition.writableLeader();
+                if (leader != null) {
+                    task.accept(leader);
+                    return;
+                }
+            } catch (RuntimeException | Error e) {
+                partition.fail("internal error", e);
+            }
+            otherwise.run();
+        });
+    }
+}
