@@ -7,6 +7,7 @@ import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore;
@@ -104,6 +105,11 @@ final class PersistentGroupStore implements CoordinatorStore, TransactionStore {
     public CompletionStage<PendingResult> addPendingOffsets(
             Map<Integer, Long> held, List<TransactionalOffsets> requests) {
         return persisting(() -> memory.transactions().addPendingOffsets(held, requests));
+    }
+
+    @Override
+    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+        return persisting(() -> memory.copyOffsets(held, copies));
     }
 
     @Override

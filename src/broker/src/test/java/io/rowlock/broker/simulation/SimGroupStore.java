@@ -7,6 +7,7 @@ import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore;
@@ -61,6 +62,11 @@ record SimGroupStore(CoordinatorStore store, SimStoreConnection line, StoreResto
     @Override
     public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups) {
         return line.call(() -> store.writeGroups(held, groups));
+    }
+
+    @Override
+    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+        return line.call(() -> store.copyOffsets(held, copies));
     }
 
     @Override

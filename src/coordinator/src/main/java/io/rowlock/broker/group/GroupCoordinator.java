@@ -33,6 +33,7 @@ import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.LinkOffsetsRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -352,6 +353,23 @@ public final class GroupCoordinator {
         int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.commitInTransaction(groupId, slot, claim, offsets, callback), host);
+    }
+
+    /**
+     * Stores the offsets that a link has read from its source, without leader epochs. Creates the group if it does not exist, and skips
+     * deleted topics. The stage never fails. It completes with NONE, a coordinator error, or one of these, and then nothing is written:
+     *
+     * <ul>
+     *   <li>NON_EMPTY_GROUP: the group has members, or has committed locally in one of these topics.
+     *   <li>NOT_CONTROLLER: one of the partitions has an offset that was read later. A retry needs a new read.
+     *   <li>GROUP_ID_NOT_FOUND: a share group has this id.
+     *   <li>INVALID_GROUP_ID: the id is too long.
+     * </ul>
+     */
+    public CompletionStage<ErrorCode> copyOffsets(LinkOffsetsRequest.CopiedGroup group, long readAtMillis) {
+        CompletableFuture<ErrorCode> result = new CompletableFuture<>();
+        CopiedOffsets.store(this, group, readAtMillis, result::complete);
+        return result;
     }
 
     /** Reads a group's offsets from the store, after all earlier commits. An unknown group has none. */

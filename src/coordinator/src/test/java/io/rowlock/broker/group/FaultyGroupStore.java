@@ -10,6 +10,7 @@ import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore;
@@ -232,6 +233,14 @@ final class FaultyGroupStore implements CoordinatorStore {
 
     private static Stream<GroupSnapshot> classic(List<? extends GroupWrite> groups) {
         return groups.stream().filter(GroupSnapshot.class::isInstance).map(GroupSnapshot.class::cast);
+    }
+
+    @Override
+    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+        return through(
+                lineFor(copies.stream().map(OffsetCopy::groupId)),
+                "copy " + copies.stream().map(OffsetCopy::groupId).toList(),
+                () -> store.copyOffsets(held, copies));
     }
 
     @Override

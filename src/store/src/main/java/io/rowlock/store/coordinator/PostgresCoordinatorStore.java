@@ -11,6 +11,7 @@ import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore;
@@ -23,6 +24,7 @@ import io.rowlock.store.group.EpochGroupRows;
 import io.rowlock.store.group.GroupRows;
 import io.rowlock.store.group.GroupUpsert;
 import io.rowlock.store.group.OffsetCommitRows;
+import io.rowlock.store.group.OffsetCopyRows;
 import io.rowlock.store.group.OffsetRows;
 import io.rowlock.store.group.PositionRows;
 import io.rowlock.store.jdbc.Sql;
@@ -146,6 +148,11 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
                 return EpochGroupRows.write(sql, held, epochBased);
             });
         });
+    }
+
+    @Override
+    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+        return writer.callOnce(() -> Sql.inAutoCommit(source, sql -> OffsetCopyRows.write(sql, held, copies)));
     }
 
     @Override

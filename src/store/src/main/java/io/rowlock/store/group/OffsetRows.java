@@ -2,6 +2,7 @@ package io.rowlock.store.group;
 
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.store.jdbc.Sql;
@@ -74,7 +75,9 @@ public final class OffsetRows {
                 JOIN rowlock.committed_offset AS o USING (group_id)
                 JOIN rowlock.topic AS t USING (topic_id)
                 CROSS JOIN LATERAL (
-                    SELECT coalesce(o.expires_at - o.committed_at, ? * interval '1 millisecond') AS time
+                    SELECT coalesce(
+                        o.expires_at - o.committed_at,
+                        greatest(?, CASE WHEN o.copied_at = o.committed_at THEN ? END) * interval '1 millisecond') AS time
                 ) AS retention
                 WHERE o.committed_at + retention.time <= clock_timestamp()
                   AND CASE g.phase
@@ -174,6 +177,6 @@ public final class OffsetRows {
     }
 
     public static void expire(Sql sql, int slot, long epoch, Duration retention) {
-        sql.update(EXPIRE, SlotRows.epochs(Map.of(slot, epoch)), millis(retention));
+        sql.update(EXPIRE, SlotRows.epochs(Map.of(slot, epoch)), millis(retention), millis(OffsetCopy.RETENTION_MIN));
     }
 }

@@ -11,6 +11,7 @@ import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupType;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
@@ -34,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A {@link CoordinatorStore} in memory, for tests and embedded brokers. It meets the whole contract except durability. The
@@ -56,11 +56,6 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     private record Slot(int nodeId, long brokerEpoch, SlotGrant grant) {}
 
     private record Group(StoredGroup snapshot, long phaseSinceNanos) {}
-
-    private record StoredOffset(
-            CommittedOffset offset,
-            long committedAtNanos,
-            @Nullable Duration retention) {}
 
     private final InMemoryMetadataStore metadata;
     private final Clock clock;
@@ -124,17 +119,17 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     public synchronized Contents contents() {
         List<OffsetCommit> all = new ArrayList<>();
         for (String id : groups.keySet()) {
-            for (CommittedOffset offset : fetch(new CommittedOffsetQuery(id, null))) {
-                OffsetKey key = new OffsetKey(id, offset.topicId(), offset.partition());
-                all.add(new OffsetCommit(key, offset.offset(), offset.leaderEpoch(), offset.metadata(), null));
-            }
+            offsets.getOrDefault(id, Map.of()).values().stream()
+                    .filter(stored -> hasTopic(stored.offset().topicId()))
+                    .forEach(stored -> all.add(stored.export(id)));
         }
         return new Contents(all, transactions.all(), transactions.pending().toList(), lastEpoch);
     }
 
     /** Fills a new store. */
     public synchronized void restore(Contents contents) {
-        contents.offsets().forEach(this::storeOffset);
+        contents.offsets()
+                .forEach(commit -> storeOffset(commit.key(), StoredOffset.imported(commit, clock.monotonicNanos())));
         transactions.restore(contents.transactions(), contents.pending());
         lastEpoch = contents.lastEpoch();
     }
@@ -282,6 +277,44 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         });
     }
 
+    @Override
+    public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+        return inTransaction(() -> {
+            copies.forEach(copy -> WriteValidator.checkGroup(held, copy.groupId()));
+            Set<Integer> lost = lost(held);
+            List<OffsetCopy.Outcome> outcomes = new ArrayList<>();
+            for (OffsetCopy copy : copies) {
+                outcomes.add(
+                        lost.contains(CoordinatorSlots.of(copy.groupId(), lost)) ? OffsetCopy.Outcome.STALE : copy(copy));
+            }
+            return new OffsetCopy.Result(lost, outcomes);
+        });
+    }
+
+    private OffsetCopy.Outcome copy(OffsetCopy copy) {
+        Map<OffsetKey, StoredOffset> stored = offsets.getOrDefault(copy.groupId(), Map.of());
+        Set<UUID> topics = new HashSet<>();
+        copy.offsets().forEach(commit -> topics.add(commit.key().topicId()));
+        topics.removeIf(topic -> !hasTopic(topic));
+        if (stored.values().stream()
+                        .anyMatch(each ->
+                                !each.isCopied() && topics.contains(each.offset().topicId()))
+                || transactions
+                        .pendingOf(copy.groupId())
+                        .anyMatch(pending -> topics.contains(pending.key().topicId()))) {
+            return OffsetCopy.Outcome.COMMITTED_LOCALLY;
+        }
+        if (copy.offsets().stream()
+                .map(commit -> stored.get(commit.key()))
+                .anyMatch(before -> before != null && before.wasReadAfter(copy.readAtMillis()))) {
+            return OffsetCopy.Outcome.STALE;
+        }
+        copy.offsets()
+                .forEach(commit -> storeOffset(
+                        commit.key(), StoredOffset.copied(commit, clock.monotonicNanos(), copy.readAtMillis())));
+        return OffsetCopy.Outcome.STORED;
+    }
+
     void createIfAbsent(String groupId) {
         if (!groups.containsKey(groupId)) {
             put(GroupSnapshot.empty(groupId));
@@ -299,15 +332,15 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
 
     /** @param acceptedAtNanos the start of the offset's retention */
     boolean storeOffset(OffsetCommit commit, long acceptedAtNanos) {
-        OffsetKey key = commit.key();
+        return storeOffset(commit.key(), StoredOffset.committed(commit, acceptedAtNanos));
+    }
+
+    private boolean storeOffset(OffsetKey key, StoredOffset offset) {
         createIfAbsent(key.groupId());
         if (!hasTopic(key.topicId())) {
             return false;
         }
-        CommittedOffset offset = new CommittedOffset(
-                key.topicId(), key.partition(), commit.offset(), commit.leaderEpoch(), commit.metadata());
-        offsets.computeIfAbsent(key.groupId(), id -> new HashMap<>())
-                .put(key, new StoredOffset(offset, acceptedAtNanos, commit.retention()));
+        offsets.computeIfAbsent(key.groupId(), id -> new HashMap<>()).put(key, offset);
         return true;
     }
 
@@ -400,7 +433,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         if (topic == null) {
             return true;
         }
-        Duration retention = stored.retention() == null ? nodesRetention : stored.retention();
+        Duration retention = stored.retentionOr(nodesRetention);
         StoredGroup snapshot = group.snapshot();
         Set<String> subscribed = snapshot.subscribedTopics();
         return hasElapsed(stored.committedAtNanos(), retention)

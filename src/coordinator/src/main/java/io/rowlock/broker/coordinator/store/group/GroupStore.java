@@ -22,6 +22,12 @@ public interface GroupStore {
      */
     CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits);
 
+    /**
+     * Persists the offsets that links have read from their sources. A copy is written as a whole or not at all, and never replaces a
+     * local commit. Unknown groups and deleted topics are handled as in {@link #commitOffsets}.
+     */
+    CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies);
+
     /** Returns the offsets for each query, in query order. Offsets of deleted topics are omitted. */
     CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<CommittedOffsetQuery> queries);
 

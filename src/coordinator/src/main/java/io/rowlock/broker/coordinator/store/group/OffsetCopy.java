@@ -1,0 +1,29 @@
+package io.rowlock.broker.coordinator.store.group;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The offsets of one group that a link has read from its source.
+ *
+ * @param offsets all belong to that group; at least one
+ * @param readAtMillis when the link read them
+ */
+public record OffsetCopy(String groupId, List<OffsetCommit> offsets, long readAtMillis) {
+
+    /** A link refreshes its offsets every hour, so they are retained this long even if the broker's setting is shorter. */
+    public static final Duration RETENTION_MIN = Duration.ofHours(2);
+
+    /** What the store did with a copy. */
+    public enum Outcome {
+        STORED,
+        /** The group has a local commit, a pending offset or a position in one of the copy's topics. */
+        COMMITTED_LOCALLY,
+        /** One of the partitions has an offset that was read later. */
+        STALE
+    }
+
+    /** @param outcomes one for each copy, in order. Those of lost slots have no meaning */
+    public record Result(Set<Integer> lostSlots, List<Outcome> outcomes) {}
+}

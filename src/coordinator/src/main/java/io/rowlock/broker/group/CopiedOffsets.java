@@ -1,0 +1,63 @@
+package io.rowlock.broker.group;
+
+import io.rowlock.broker.coordinator.queue.OperationQueue;
+import io.rowlock.broker.coordinator.store.WriteValidator;
+import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
+import io.rowlock.broker.group.model.GroupException;
+import io.rowlock.broker.group.offsets.OffsetCopyOperation;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedGroup;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Implements {@link GroupCoordinator#copyOffsets}. The coordinator checks the group's members, and the store checks its commits. */
+final class CopiedOffsets {
+
+    private CopiedOffsets() {}
+
+    static void store(
+            GroupCoordinator coordinator, CopiedGroup group, long readAtMillis, Consumer<ErrorCode> callback) {
+        String groupId = group.groupId();
+        if (!WriteValidator.isValidGroupId(groupId)) {
+            callback.accept(ErrorCode.INVALID_GROUP_ID);
+            return;
+        }
+        List<OffsetCommit> offsets = group.offsets().stream()
+                .map(offset -> new OffsetCommit(
+                        new OffsetKey(groupId, offset.topicId(), offset.index()),
+                        offset.offset(),
+                        -1,
+                        offset.metadata(),
+                        null))
+                .toList();
+        if (offsets.isEmpty()) {
+            callback.accept(ErrorCode.NONE);
+            return;
+        }
+        OffsetCopy copy = new OffsetCopy(groupId, offsets, readAtMillis);
+        coordinator.submit(
+                groupId,
+                Runnable::run,
+                (groups, slot, deadline) -> {
+                    check(groups, groupId);
+                    return new OffsetCopyOperation(slot, deadline, copy, () -> groups.markPersisted(groupId), callback);
+                },
+                callback);
+    }
+
+    private static void check(GroupTable groups, String groupId) {
+        GroupEntry entry = groups.find(groupId);
+        if (entry == null) {
+            if (!groups.admitsGrowth(null)) {
+                throw new GroupException(OperationQueue.TRY_AGAIN);
+            }
+        } else if (entry.group().type() == GroupType.SHARE) {
+            throw new GroupException(ErrorCode.GROUP_ID_NOT_FOUND);
+        } else if (!entry.group().isEmpty()) {
+            throw new GroupException(ErrorCode.NON_EMPTY_GROUP);
+        }
+    }
+}
