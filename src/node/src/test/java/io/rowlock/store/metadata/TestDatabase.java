@@ -27,7 +27,7 @@ public final class TestDatabase {
                         + " rowlock.recovering_partition, rowlock.replica_report, rowlock.searched_node, rowlock.displaced_replica,"
                         + " rowlock.consumer_position, rowlock.position_reset, rowlock.unclean_election,"
                         + " rowlock.producer_transaction, rowlock.pending_offset, rowlock.abort_request, rowlock.entry,"
-                        + " rowlock.share_partition,"
+                        + " rowlock.share_partition, rowlock.link_report,"
                         + " rowlock.transaction_writer, rowlock.restored_producer, rowlock.restored_transaction",
                 "DELETE FROM rowlock.coordinator_slot WHERE slot > 63",
                 "INSERT INTO rowlock.coordinator_slot (slot) SELECT generate_series(0, 63) ON CONFLICT DO NOTHING",
@@ -82,7 +82,8 @@ public final class TestDatabase {
         age(
                 dataSource,
                 time,
-                "UPDATE rowlock.committed_offset SET committed_at = committed_at - ?, expires_at = expires_at - ?");
+                "UPDATE rowlock.committed_offset SET committed_at = committed_at - ?, expires_at = expires_at - ?,"
+                        + " copied_at = copied_at - ?");
         age(dataSource, time, "UPDATE rowlock.pending_offset SET accepted_at = accepted_at - ?");
     }
 

@@ -1,0 +1,5 @@
+/** The reports of cluster links in PostgreSQL. */
+@NullMarked
+package io.rowlock.store.link;
+
+import org.jspecify.annotations.NullMarked;
