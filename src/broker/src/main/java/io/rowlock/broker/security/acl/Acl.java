@@ -38,7 +38,7 @@ public record Acl(
                 Permission.valueOf(key.get(6)));
     }
 
-    /** The key of the stored entry, which has no value. The view {@code rowlock.v_acls} reads it too. */
+    /** The key of the stored entry, whose value lists the links that copied it. The view {@code rowlock.v_acls} reads it too. */
     List<String> key() {
         return List.of(
                 resourceType.name(),
@@ -75,7 +75,7 @@ public record Acl(
     }
 
     /** Whether the pattern selects the resource of that name. */
-    boolean covers(String name) {
+    public boolean covers(String name) {
         return patternType == PatternType.PREFIXED
                 ? name.startsWith(resourceName)
                 : resourceName.equals(name) || resourceName.equals(WILDCARD);

@@ -39,14 +39,17 @@ public final class AclRules {
         }
     }
 
-    private static final Result FEATURE_OFF = Result.failed(
+    static final Result FEATURE_OFF = Result.failed(
             ErrorCode.UNSUPPORTED_VERSION,
             "ACLs need level 1 of the feature " + Feature.SECURITY.featureName()
                     + ". Upgrade all nodes, or raise the level with kafka-features.");
 
     private AclRules() {}
 
-    /** Stores all the ACLs that do not exist yet, or none. They must have no {@linkplain Acl#problem problem}. */
+    /**
+     * Stores all the ACLs that do not exist yet, or none. They must have no {@linkplain Acl#problem problem}. One that a link has
+     * copied becomes this cluster's own, so that the link no longer removes it.
+     */
     public static Result create(EntryEditor entries, Collection<Acl> acls) {
         if (!isEnabled(entries)) {
             return FEATURE_OFF;
@@ -55,12 +58,10 @@ public final class AclRules {
         Set<Acl> added = new LinkedHashSet<>(acls);
         stored.forEach(added::remove);
         if (stored.size() + added.size() > MAX_ACLS) {
-            return Result.failed(
-                    ErrorCode.POLICY_VIOLATION,
-                    "A cluster can have at most " + MAX_ACLS + " ACLs, and this one has " + stored.size()
-                            + ". Delete some, or use prefixed patterns.");
+            return tooMany(stored.size());
         }
-        entries.update(AclSet.STORED, added.stream().collect(Collectors.toMap(Acl::key, acl -> List.of())), Set.of());
+        entries.update(
+                AclSet.STORED, acls.stream().distinct().collect(Collectors.toMap(Acl::key, acl -> List.of())), Set.of());
         return Result.changed(List.copyOf(added));
     }
 
@@ -92,7 +93,14 @@ public final class AclRules {
         return results;
     }
 
-    private static boolean isEnabled(EntryEditor entries) {
+    static Result tooMany(int stored) {
+        return Result.failed(
+                ErrorCode.POLICY_VIOLATION,
+                "A cluster can have at most " + MAX_ACLS + " ACLs, and this one has " + stored
+                        + ". Delete some, or use prefixed patterns.");
+    }
+
+    static boolean isEnabled(EntryEditor entries) {
         return entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.SECURITY);
     }
 }

@@ -21,11 +21,7 @@ public final class AclSet {
 
     private static final AclSet EMPTY = new AclSet(List.of());
 
-    static final EntryKind<AclSet> STORED = new EntryKind<>(
-            "acl",
-            rows -> rows.isEmpty()
-                    ? EMPTY
-                    : new AclSet(rows.keySet().stream().map(Acl::fromKey).toList()));
+    static final EntryKind<AclSet> STORED = new EntryKind<>("acl", rows -> rows.isEmpty() ? EMPTY : decode(rows));
 
     /** Denies everything to every principal. */
     static final AclSet DENY_ALL = new AclSet(Arrays.stream(ResourceType.values())
@@ -58,12 +54,31 @@ public final class AclSet {
     }
 
     private final List<Acl> all;
+    private final Map<Acl, List<String>> linksByAcl;
     private final Map<ResourceType, Index> byType = new EnumMap<>(ResourceType.class);
 
     AclSet(List<Acl> acls) {
+        this(acls, Map.of());
+    }
+
+    private AclSet(List<Acl> acls, Map<Acl, List<String>> linksByAcl) {
+        this.linksByAcl = Map.copyOf(linksByAcl);
         this.all = List.copyOf(acls);
         all.forEach(acl ->
                 byType.computeIfAbsent(acl.resourceType(), type -> new Index()).add(acl));
+    }
+
+    private static AclSet decode(Map<List<String>, List<String>> rows) {
+        List<Acl> acls = new ArrayList<>();
+        Map<Acl, List<String>> linksByAcl = new HashMap<>();
+        rows.forEach((key, links) -> {
+            Acl acl = Acl.fromKey(key);
+            acls.add(acl);
+            if (!links.isEmpty()) {
+                linksByAcl.put(acl, links);
+            }
+        });
+        return new AclSet(acls, linksByAcl);
     }
 
     public static AclSet in(MetadataImage image) {
@@ -73,6 +88,11 @@ public final class AclSet {
     /** All ACLs, in no particular order. */
     public List<Acl> all() {
         return all;
+    }
+
+    /** The links that copied each ACL. The ACLs that belong to this cluster are absent. */
+    Map<Acl, List<String>> linksByAcl() {
+        return linksByAcl;
     }
 
     /** Returns the ACLs of each pattern that covers a resource, by principal. */

@@ -1,0 +1,172 @@
+package io.rowlock.broker.link.acl;
+
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.AclSet;
+import java.util.ArrayList;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.security.acl.CopiedAcls;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.protocol.ErrorCode;
+import java.util.HashSet;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import io.rowlock.broker.link.spi.MetadataCopier;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import java.util.function.Predicate;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.broker.security.sasl.ScramUsers;
+import java.util.Set;
+import io.rowlock.ports.async.Stages;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+
+/** Keeps a link's ACLs equal to those of its source. It replaces them in one transaction, because a missing DENY grants access. */
+public final class AclCopier implements MetadataCopier {
+
+    private static final System.Logger LOG = System.getLogger(AclCopier.class.getName());
+
+    private static final int FINDINGS_MAX = 100;
+
+    private final MetadataStore store;
+    private final Supplier<MetadataImage> image;
+
+    public AclCopier(MetadataStore store, Supplier<MetadataImage> image) {
+        this.store = store;
+        this.image = image;
+    }
+
+    @Override
+    public String subject() {
+        return "ACLs";
+    }
+
+    @Override
+    public boolean precedesOffsets() {
+        return false;
+    }
+
+    @Override
+    public CompletionStage<List<LinkFinding>> check(Scope scope) {
+        List<CompletionStage<List<LinkFinding>>> parts = List.of(
+                copiesAcls(scope.link()) ? checkAcls(scope) : CompletableFuture.completedFuture(List.of()),
+                UserFindings.users(scope.source(), ScramUsers.in(image.get()).names()),
+                UserFindings.quotas(scope.source()));
+        return Stages.forEach(parts, part -> part)
+                .thenApply(all -> all.stream().flatMap(List::stream).toList());
+    }
+
+    private CompletionStage<List<LinkFinding>> checkAcls(Scope scope) {
+        return AclReader.read(scope)
+                .thenApply(selection -> selection.map(this::findings).orElse(List.of()))
+                .exceptionally(failure -> List.of(finding(LinkException.describe(failure)).setBlocking(true)));
+    }
+
+    private List<LinkFinding> findings(AclSelection selection) {
+        List<LinkFinding> findings = new ArrayList<>();
+        selection.findings().stream()
+                .sorted(Comparator.comparing(LinkFinding::blocking).reversed().thenComparing(LinkFinding::subject))
+                .limit(FINDINGS_MAX)
+                .forEach(findings::add);
+        if (selection.findings().size() > FINDINGS_MAX) {
+            findings.add(finding(selection.findings().size() - FINDINGS_MAX + " more ACLs are not copied."));
+        }
+        if (selection.sourceHasAcls() && !AuthorizationMode.isEnforced(image.get())) {
+            findings.add(finding("The source has ACLs, but this cluster enforces none, because no listener authenticates."
+                    + " Every client can read the copies. See docs/security/secure-a-cluster.md."));
+        }
+        return findings;
+    }
+
+    private LinkFinding finding(String message) {
+        return new LinkFinding().setSubject(subject()).setMessage(message);
+    }
+
+    @Override
+    public CompletionStage<Void> copy(Scope scope) {
+        if (!copiesAcls(scope.link())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return AclReader.read(scope)
+                .thenCompose(selection -> selection
+                        .map(found -> store(scope, found))
+                        .orElseGet(() -> CompletableFuture.completedFuture(null)));
+    }
+
+    private static boolean copiesAcls(LinkDefinition link) {
+        return link.mode().followsSource() && !"false".equalsIgnoreCase(link.settings().get(LinkSettingNames.COPY_ACLS));
+    }
+
+    private CompletionStage<Void> store(Scope scope, AclSelection selection) {
+        for (LinkFinding finding : selection.findings()) {
+            if (finding.blocking()) {
+                throw LinkException.invalid("cannot copy the " + finding.subject() + ". " + finding.message());
+            }
+        }
+        LinkDefinition link = scope.link();
+        CopiedAcls copies = new CopiedAcls(link.name());
+        MetadataImage now = image.get();
+        Predicate<Acl> hasMoved = onlyForPromotedTopics(scope, now);
+        Set<Acl> wanted = Stream.concat(
+                        selection.copied().stream().filter(hasMoved.negate()),
+                        copies.in(AclSet.in(now)).stream().filter(hasMoved))
+                .collect(Collectors.toSet());
+        if (copies.areCurrent(AclSet.in(now), wanted)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return store.updateEntries(entries -> isStillCopying(entries, link)
+                        ? copies.replace(entries, wanted)
+                        : new AclRules.Result(ErrorCode.NONE, null, List.of()))
+                .thenAccept(committed -> report(link, wanted, committed.result()));
+    }
+
+    /**
+     * Selects the ACLs that no longer follow the source. After a promotion, an operator may delete the source's topic with its ACLs,
+     * or deny all access to it. Copying that would lock out the clients that have moved.
+     */
+    private static Predicate<Acl> onlyForPromotedTopics(Scope scope, MetadataImage now) {
+        Set<String> promoted = new HashSet<>();
+        for (TopicInfo topic : now.topics()) {
+            LinkedTopic linked = LinkedTopic.of(topic.configs());
+            if (linked != null
+                    && linked.link().equals(scope.link().name())
+                    && linked.state() != LinkedTopic.State.COPYING) {
+                promoted.add(topic.name());
+            }
+        }
+        List<String> following = scope.topicNames().stream()
+                .filter(name -> !promoted.contains(name))
+                .toList();
+        return acl -> acl.resourceType() == ResourceType.TOPIC
+                && promoted.stream().anyMatch(acl::covers)
+                && following.stream().noneMatch(acl::covers);
+    }
+
+    private static boolean isStillCopying(EntryEditor entries, LinkDefinition read) {
+        LinkDefinition stored = entries.get(LinkDefinition.STORED).get(read.name());
+        return stored != null && copiesAcls(stored) && stored.sourceClusterId().equals(read.sourceClusterId());
+    }
+
+    private static void report(LinkDefinition link, Set<Acl> wanted, AclRules.Result result) {
+        if (result.error() != ErrorCode.NONE) {
+            throw new LinkException(result.error(), "cannot store the source's ACLs. " + result.message());
+        }
+        if (!result.acls().isEmpty()) {
+            long created = result.acls().stream().filter(wanted::contains).count();
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Link " + link.name() + " has created " + created + " and deleted "
+                            + (result.acls().size() - created) + " ACLs, to match its source");
+        }
+    }
+}

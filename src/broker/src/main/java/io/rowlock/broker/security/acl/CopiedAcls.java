@@ -1,0 +1,76 @@
+package io.rowlock.broker.security.acl;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The ACLs that one link has copied. Each stored ACL lists the links that copied it, and is removed with the last of them. An ACL
+ * without a link belongs to this cluster, and no link changes it.
+ */
+public record CopiedAcls(String link) {
+
+    private record Change(Map<List<String>, List<String>> put, Set<List<String>> removed, List<Acl> affected) {}
+
+    /** The ACLs that the link has copied. */
+    public List<Acl> in(AclSet stored) {
+        return stored.linksByAcl().entrySet().stream()
+                .filter(entry -> entry.getValue().contains(link))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Whether {@link #replace} would change nothing. */
+    public boolean areCurrent(AclSet stored, Set<Acl> wanted) {
+        Change change = change(stored, wanted);
+        return change.put().isEmpty() && change.removed().isEmpty();
+    }
+
+    /** Replaces all of the link's ACLs, or none. The result has those that were created or deleted. */
+    public AclRules.Result replace(EntryEditor entries, Set<Acl> wanted) {
+        if (!AclRules.isEnabled(entries)) {
+            return AclRules.FEATURE_OFF;
+        }
+        AclSet stored = entries.get(AclSet.STORED);
+        Change change = change(stored, wanted);
+        int created = change.affected().size() - change.removed().size();
+        if (stored.all().size() + created - change.removed().size() > AclRules.MAX_ACLS) {
+            return AclRules.tooMany(stored.all().size());
+        }
+        entries.update(AclSet.STORED, change.put(), change.removed());
+        return AclRules.Result.changed(change.affected());
+    }
+
+    /** Makes the link's ACLs this cluster's own, so that a later link with the same name does not remove them. */
+    public void release(EntryEditor entries) {
+        entries.update(
+                AclSet.STORED,
+                in(entries.get(AclSet.STORED)).stream().collect(Collectors.toMap(Acl::key, acl -> List.of())),
+                Set.of());
+    }
+
+    private Change change(AclSet stored, Set<Acl> wanted) {
+        Change change = new Change(new HashMap<>(), new HashSet<>(), new ArrayList<>());
+        Set<Acl> missing = new HashSet<>(wanted);
+        stored.all().forEach(missing::remove);
+        missing.forEach(acl -> change.put().put(acl.key(), List.of(link)));
+        change.affected().addAll(missing);
+        stored.linksByAcl().forEach((acl, before) -> {
+            Set<String> links = new TreeSet<>(before);
+            boolean changed = wanted.contains(acl) ? links.add(link) : links.remove(link);
+            if (links.isEmpty()) {
+                change.removed().add(acl.key());
+                change.affected().add(acl);
+            } else if (changed) {
+                change.put().put(acl.key(), List.copyOf(links));
+            }
+        });
+        return change;
+    }
+}
