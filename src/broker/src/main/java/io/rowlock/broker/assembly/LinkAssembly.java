@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.link.acl.AclCopier;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
@@ -101,7 +102,7 @@ public final class LinkAssembly implements FeatureAssembly {
     /** Call it once, after the group coordinator has started. */
     public void start(LinkPorts ports) {
         List<MetadataCopier> copiers = new ArrayList<>(ports.copiers());
-        //ACL
+        copiers.add(new AclCopier(node.stores().metadata(), node::image));
         LinkEnvironment environment = new LinkEnvironment(
                 node.id(),
                 node::image,

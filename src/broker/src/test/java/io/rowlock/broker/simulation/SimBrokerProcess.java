@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
 import io.rowlock.broker.api.ListenerKind;
@@ -208,6 +209,9 @@ final class SimBrokerProcess {
             if (world.hasGroups) {
                 // They are loaded while everything else is served.
                 broker.startGroups(membership::brokerEpoch, membership::isSteady);
+            }
+            if (world.hasLinks) {
+                broker.startLinks(LinkPorts.plaintext(world.network.of(node.machine(), process, "link-" + node.id)));
             }
             listen(SimWorld.CLIENT_PORT, ListenerKind.CLIENT);
             relays.forEach(OutboxRelay::start);

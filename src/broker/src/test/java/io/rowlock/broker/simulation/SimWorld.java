@@ -41,12 +41,19 @@ final class SimWorld {
     /** Whether the cluster has groups and transactions, which cost each node several store calls per second. */
     final boolean hasGroups;
 
+    final boolean hasLinks;
+
     private final long seed;
     private Durability durability;
     private boolean everUnsynced;
     private final List<Throwable> failures = new ArrayList<>();
 
     SimWorld(long seed, Durability durability, Map<String, String> settings) {
+        this(seed, durability, settings, false);
+    }
+
+    SimWorld(long seed, Durability durability, Map<String, String> settings, boolean hasLinks) {
+        this.hasLinks = hasLinks;
         this.seed = seed;
         this.random = new SimRandom(seed);
         this.network = new SimNetwork(scheduler, random.split(), NETWORK_DELAY_MAX);
@@ -55,7 +62,7 @@ final class SimWorld {
         this.durability = durability;
         this.everUnsynced = durability != Durability.FSYNC;
         this.settings = settings;
-        this.hasGroups = chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
+        this.hasGroups = hasLinks || chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
     }
 
     /** The durability setting of nodes that start now. */

@@ -1,0 +1,58 @@
+package io.rowlock.broker.simulation;
+
+import org.junit.jupiter.api.AfterEach;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.SafetyTier;
+import org.junit.jupiter.api.Test;
+import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.Mutant.Change;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LinkSimulationTest {
+
+    private static final int SEEDS = Tier.choose(12, 200);
+
+    private final SeededSimulation simulation = new LinkSimulation();
+    private final QuietLog quiet = new QuietLog("io.rowlock");
+
+    @AfterEach
+    void logAgain() {
+        quiet.close();
+    }
+
+    @Test
+    @BothTiers
+    void aCopyIsOneHistoryOfItsSource() throws InterruptedException {
+        simulation.assertPasses(
+                SEEDS,
+                "batches copied",
+                "promotions",
+                "failovers",
+                "truncations in the source",
+                "deletions in the source",
+                "brokers of the source cut off",
+                "produce: POLICY_VIOLATION");
+    }
+
+    @Test
+    void aSeedIsOneHistory() {
+        assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
+    }
+
+    @SafetyTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            the source's epochs are not compared; link.copy.PartitionCopy;    result.epoch() == lastSourceEpoch && result.offset() >= end; true
+            only the last batch is compared;      link.copy.PartitionCopy;    last.sourceEpoch() >= 0;                      false
+            offsets do not wait for records;      link.control.OffsetBarrier; return end == null;                           return true || end == null
+            a promotion skips the last offsets;   link.control.Promotion;     sync.run(true).thenCompose(this::afterLastPass); start(copying()).thenApply(done -> new Result(behind, List.of()))
+            producers may write to a copy;        partition.LinkedLog;        append.origin() != AppendOrigin.LINK;         false
+            """)
+    void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
+        simulation.assertFinds(bug, new Change(className, from, to), LinkInvariants.RULE);
+    }
+}

@@ -1,0 +1,134 @@
+package io.rowlock.broker.simulation;
+
+import java.util.ArrayList;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import java.util.stream.IntStream;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import java.util.Objects;
+import io.rowlock.testkit.SimRandom;
+import io.rowlock.broker.link.source.SourceTopics;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.UUID;
+import io.rowlock.broker.simulation.SimSourceLog.View;
+
+/**
+ * A model of a Kafka cluster with two brokers, which a simulated cluster links to. Its group reads partition 0 of its topic, and commits
+ * after it has written to the other partitions.
+ */
+final class SimSource {
+
+    static final String CLUSTER_ID = "source";
+    static final String GROUP = "group";
+    static final String LINK = "link";
+
+    /** @param outputEnds the ends of all partitions at the time of the commit */
+    record Commit(long offset, List<Long> outputEnds) {}
+
+    final String topic;
+    final boolean isOld;
+    final List<SimSourceBroker> brokers;
+    final Map<String, String> settings = new TreeMap<>();
+
+    /** A commit's metadata is its index. */
+    final List<Commit> commits = new ArrayList<>();
+
+    private final SimCluster cluster;
+    private final SimRandom random;
+    private final Map<String, List<SimSourceLog>> topics = new TreeMap<>();
+    private final Map<String, UUID> ids = new TreeMap<>();
+
+    SimSource(SimCluster cluster, boolean isOld, long logStart) {
+        this.cluster = cluster;
+        this.random = cluster.world.chanceOf("source");
+        this.topic = cluster.topic.name();
+        this.isOld = isOld;
+        this.brokers = List.of(new SimSourceBroker(cluster.world, this, 1), new SimSourceBroker(cluster.world, this, 2));
+        createTopic(topic, cluster.topic.partitions(), logStart);
+        commit();
+    }
+
+    /** Creates the cluster's topic as a copy of this source's, and the link. Call it before the nodes start. */
+    void link(int minInSync) {
+        settings.put("min.insync.replicas", Integer.toString(minInSync));
+        cluster.createTopic(minInSync);
+        LinkedTopic state = LinkedTopic.copying(LINK, random.uuid(), idOf(topic));
+        MetadataStore store = cluster.world.store;
+        store.alterConfigs(List.of(new ConfigChange(
+                        new ConfigResource.Topic(topic),
+                        (current, overrides) -> new ConfigChange.Decision.Replace(state.addTo(settings)))))
+                .toCompletableFuture()
+                .join();
+        Map<String, String> link = Map.of(
+                LinkSettingNames.SOURCE, "source-1:9092,source-2:9092",
+                LinkSettingNames.TOPICS, ".*",
+                LinkSettingNames.COPY_ACLS, "false");
+        store.updateEntries(entries -> {
+                    new LinkDefinition(LINK, LinkDefinition.Mode.RUNNING, CLUSTER_ID, link).storeIn(entries);
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
+    }
+
+    /** Replaces a topic of that name. */
+    void createTopic(String name, int partitions, long logStart) {
+        topics.put(name, IntStream.range(0, partitions).mapToObj(index -> new SimSourceLog(logStart)).toList());
+        ids.put(name, isOld ? SourceTopics.NO_ID : random.uuid());
+    }
+
+    UUID idOf(String name) {
+        return Objects.requireNonNull(ids.get(name));
+    }
+
+    String nameOf(UUID id) {
+        return ids.keySet().stream().filter(name -> idOf(name).equals(id)).findFirst().orElse("");
+    }
+
+    List<SimSourceLog> logs() {
+        return Objects.requireNonNull(topics.get(topic));
+    }
+
+    Stream<SimSourceLog> allLogs() {
+        return topics.values().stream().flatMap(List::stream);
+    }
+
+    Map<String, List<View>> views() {
+        Map<String, List<View>> views = new TreeMap<>();
+        topics.forEach((name, logs) -> views.put(name, logs.stream().map(SimSourceLog::view).toList()));
+        return views;
+    }
+
+    int coordinator() {
+        return brokers.get(0).isCutOff() ? 2 : 1;
+    }
+
+    void commit() {
+        commits.add(new Commit(logs().get(0).end(), logs().stream().map(SimSourceLog::end).toList()));
+    }
+
+    Commit lastCommit() {
+        return commits.get(commits.size() - 1);
+    }
+
+    boolean hasTruncated() {
+        return logs().stream().anyMatch(log -> log.histories().size() > 1);
+    }
+
+    /** Cuts or heals the network between a node and both brokers. */
+    void setReachable(SimNode node, boolean reachable) {
+        for (SimSourceBroker broker : brokers) {
+            if (reachable) {
+                cluster.world.network.heal(node.machine(), broker.machine());
+            } else {
+                cluster.world.network.cut(node.machine(), broker.machine());
+            }
+        }
+    }
+}
