@@ -96,17 +96,20 @@ public final class RowlockClient {
                         server);
             }
         }
+        ClientLoop loop = newLoop(vertx);
+        TcpPeerNetwork tcp = new TcpPeerNetwork(vertx, resources(loop.clock()), config.clientId());
+        return new RowlockClient(config, loop, tls == null ? tcp : tcp.withTls(tls.toClientTls()), security.sasl());
+    }
+
+    static ClientLoop newLoop(Vertx vertx) {
         Context context = VertxInternals.newEventLoopContext(vertx);
         EventLoop eventLoop = VertxInternals.eventLoop(context);
-        Clock clock = new SystemClock();
-        ClientLoop loop = new ClientLoop(
+        return new ClientLoop(
                 task -> context.runOnContext(any -> task.run()),
                 task -> context.executeBlocking(() -> run(task), false),
                 new EventLoopScheduler(eventLoop),
-                clock,
+                new SystemClock(),
                 new SystemRandom());
-        TcpPeerNetwork tcp = new TcpPeerNetwork(vertx, resources(clock), config.clientId());
-        return new RowlockClient(config, loop, tls == null ? tcp : tcp.withTls(tls.toClientTls()), security.sasl());
     }
 
     private static Object run(Runnable task) {

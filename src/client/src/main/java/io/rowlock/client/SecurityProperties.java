@@ -31,7 +31,10 @@ public final class SecurityProperties {
      * @throws IllegalArgumentException if a value is missing or invalid. The message has no secret
      */
     public static ClientSecurity parse(Map<String, String> properties, @Nullable TlsConfig material) {
-        Options options = new Options(properties);
+        return parse(new Options(properties), material);
+    }
+
+    static ClientSecurity parse(Options options, @Nullable TlsConfig material) {
         String protocol = options.text(PROTOCOL).orElse("PLAINTEXT");
         return switch (protocol.toUpperCase(Locale.ROOT)) {
             case "PLAINTEXT" -> ClientSecurity.plaintext();

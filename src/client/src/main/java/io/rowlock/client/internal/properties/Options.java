@@ -10,9 +10,36 @@ import java.util.Set;
 public final class Options {
 
     private final Map<String, String> values;
+    private final boolean allowsFiles;
 
     public Options(Map<String, String> values) {
+        this(values, true);
+    }
+
+    private Options(Map<String, String> values, boolean allowsFiles) {
         this.values = values;
+        this.allowsFiles = allowsFiles;
+    }
+
+    /**
+     * For properties from a user who may not read this machine's files.
+     *
+     * @throws IllegalArgumentException if one of them names a file
+     */
+    public static Options withoutFiles(Map<String, String> values) {
+        Options options = new Options(values, false);
+        for (String name : values.keySet()) {
+            if (name.endsWith(".location") && options.text(name).isPresent()) {
+                throw new IllegalArgumentException(name + " names a file, which a node does not read. Give the PEM text in"
+                        + " ssl.truststore.certificates, or in ssl.keystore.certificate.chain and ssl.keystore.key");
+            }
+        }
+        return options;
+    }
+
+    /** Applies the rule about files to options that are part of one of these values. */
+    Options nested(Options inner) {
+        return allowsFiles ? inner : withoutFiles(inner.values);
     }
 
     Set<String> names() {

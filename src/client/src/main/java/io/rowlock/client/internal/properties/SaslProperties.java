@@ -67,6 +67,7 @@ public final class SaslProperties {
         Options jaas = properties
                 .text(JaasEntry.PROPERTY)
                 .map(text -> jaas(text, Set.of("OAuthBearerLoginModule"), isSupported))
+                .map(properties::nested)
                 .orElse(new Options(Map.of()));
         Map<String, String> extensions = new HashMap<>();
         jaas.names().stream()
