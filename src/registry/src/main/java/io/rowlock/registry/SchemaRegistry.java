@@ -1,5 +1,7 @@
 package io.rowlock.registry;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.WorkerPool;
@@ -38,6 +40,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final Clock clock;
     private final Scheduler scheduler;
     private final SchemaParser parser = new SchemaParser();
+    private volatile Supplier<Optional<String>> reasonToReject = Optional::empty;
 
     // Separate pools, so that neither a slow check nor a blocked write delays a consumer's read.
     private final WorkerPool readers = pool("read", 2);
@@ -124,6 +127,11 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** Runs a rule on an image that has all earlier writes, and commits its changes. Fails while the store is down. */
     public <T> CompletionStage<T> write(Function<RegistryImage, Decision<T>> rule) {
+        return writeImported(unlessRejected(rule));
+    }
+
+    /** Like {@link #write}, but not subject to {@link #rejectChangesWhile}. */
+    public <T> CompletionStage<T> writeImported(Function<RegistryImage, Decision<T>> rule) {
         return refresher
                 .requestForReader()
                 .thenComposeAsync(confirmed -> confirmed ? decide(rule, image()) : decideAfterRefresh(rule), checkers);
@@ -131,7 +139,27 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** Like {@link #write}, but a rule that changes nothing also succeeds on the last known image, as producers need. */
     public <T> CompletionStage<T> register(int bodyBytes, Function<RegistryImage, Decision<T>> rule) {
-        return check(bodyBytes, image -> decide(rule, image)).thenCompose(committed -> committed);
+        return check(bodyBytes, image -> decide(unlessRejected(rule), image)).thenCompose(committed -> committed);
+    }
+
+    /**
+     * Rejects the changes of clients while there is a reason. Registering a schema that the subject already has still succeeds.
+     *
+     * @param reason the message for the client. It must not block
+     */
+    public void rejectChangesWhile(Supplier<Optional<String>> reason) {
+        reasonToReject = reason;
+    }
+
+    private <T> Function<RegistryImage, Decision<T>> unlessRejected(Function<RegistryImage, Decision<T>> rule) {
+        return image -> {
+            Decision<T> decision = rule.apply(image);
+            Optional<String> reason = decision.changes().isEmpty() ? Optional.empty() : reasonToReject.get();
+            if (reason.isPresent()) {
+                throw RegistryError.OPERATION_NOT_PERMITTED.exception(reason.get());
+            }
+            return decision;
+        };
     }
 
     private <T> CompletableFuture<T> decide(Function<RegistryImage, Decision<T>> rule, RegistryImage image) {

@@ -54,7 +54,8 @@ public class NodeRegistry {
         registry().onChange();
     }
 
-    SchemaRegistry registry() {
+    /** Valid after {@link #start}. */
+    public SchemaRegistry registry() {
         return running().registry();
     }
 

@@ -41,7 +41,7 @@ record Body(JsonObject json) {
                     "The Content-Type " + type + " is not supported. Send " + RestResponse.CONTENT_TYPE + ".");
         }
         try {
-            requireFewTokens(request.body());
+            requireFewTokens(request.body(), TOKENS);
             if (Json.decodeValue(request.body()) instanceof JsonObject json) {
                 return new Body(json);
             }
@@ -53,7 +53,7 @@ record Body(JsonObject json) {
     }
 
     /** A tree takes up to 40 times the memory of its text. */
-    private static void requireFewTokens(Buffer body) throws IOException {
+    static void requireFewTokens(Buffer body, int tokens) throws IOException {
         JsonFactory tokenizer = JsonFactory.builder()
                 .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
                 .streamReadConstraints(StreamReadConstraints.builder()
@@ -62,8 +62,8 @@ record Body(JsonObject json) {
                 .build();
         try (JsonParser parser = tokenizer.createParser(body.getBytes())) {
             for (int count = 1; parser.nextToken() != null; count++) {
-                if (count > TOKENS) {
-                    throw RegistryError.BAD_REQUEST.exception("The body has more than " + TOKENS
+                if (count > tokens) {
+                    throw RegistryError.BAD_REQUEST.exception("The body has more than " + tokens
                             + " JSON tokens. Send the schema as a string, and omit other large fields.");
                 }
             }
@@ -79,7 +79,7 @@ record Body(JsonObject json) {
         }
     }
 
-    private static boolean isEmpty(@Nullable Object value) {
+    static boolean isEmpty(@Nullable Object value) {
         if (value instanceof JsonObject object) {
             return object.stream().allMatch(field -> isEmpty(field.getValue()));
         }

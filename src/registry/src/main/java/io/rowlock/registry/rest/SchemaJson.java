@@ -32,6 +32,11 @@ final class SchemaJson {
 
     static SchemaDefinition read(Body body) {
         body.allowOnly(FIELDS);
+        return definition(body);
+    }
+
+    /** Ignores other fields. */
+    static SchemaDefinition definition(Body body) {
         String text = body.text("schema")
                 .filter(schema -> !schema.isBlank())
                 .orElseThrow(() -> RegistryError.INVALID_SCHEMA.exception("The field 'schema' is missing or empty."));

@@ -161,7 +161,7 @@ public final class Registrations {
     }
 
     /** Records may have the id of a schema that this registry cannot parse, so such a schema is stored as it was sent. */
-    private Decision<Registered> importAs(int id, int version, Optional<UUID> guid) {
+    Decision<Registered> importAs(int id, int version, Optional<UUID> guid) {
         queries.access().require(Right.ADMINISTER, SettingsEntry.GLOBAL);
         // The records exist already, so the indexes of Protobuf's messages must stay.
         Normalization kept = normalization == Normalization.NONE ? normalization : Normalization.BY_REGISTRY;

@@ -19,10 +19,10 @@ public final class RegistryLimits {
     /** The JSON values or Protobuf tokens of those schemas. */
     static final int REFERENCED_ELEMENTS = 200_000;
 
-    static final int TOTAL_SCHEMA_CHARS = 32 << 20;
+    public static final int TOTAL_SCHEMA_CHARS = 32 << 20;
 
     /** The entries that are not tombstones. */
-    static final int ENTRIES = 100_000;
+    public static final int ENTRIES = 100_000;
 
     /** Only additions are rejected at this number, so deletions can exceed it by {@link #ENTRIES}. */
     static final int TOMBSTONES = 250_000;

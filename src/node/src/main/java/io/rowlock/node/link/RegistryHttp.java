@@ -1,0 +1,159 @@
+package io.rowlock.node.link;
+
+import java.time.Duration;
+import io.rowlock.registry.rest.ExportJson;
+import java.io.IOException;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.protocol.link.LinkSettingNames;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import io.rowlock.registry.rules.RegistryException;
+import java.nio.charset.StandardCharsets;
+import io.rowlock.net.tls.TlsFailures;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
+import io.rowlock.ports.Clock;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Base64;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Sends GET requests to the registry of a link's source. It follows no redirect, which would pass the login on. Its errors are
+ * {@link LinkException}s, and quote neither the login nor a response. Thread-safe and blocking.
+ */
+final class RegistryHttp {
+
+    static final int RESPONSE_BYTES_MAX = 16 << 20;
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final String url;
+    private final @Nullable String authorization;
+    private final @Nullable SSLSocketFactory tls;
+    private final Clock clock;
+
+    /** @param settings those of a link that has a registry */
+    RegistryHttp(Map<String, String> settings, Clock clock) {
+        this.url = checked(Objects.requireNonNull(settings.get(LinkSettingNames.REGISTRY_URL)));
+        this.clock = clock;
+        String login = settings.get(LinkSettingNames.REGISTRY_LOGIN);
+        if (login != null && !login.contains(":")) {
+            throw LinkException.invalid(LinkSettingNames.REGISTRY_LOGIN + " must have the form USER:PASSWORD");
+        }
+        this.authorization = login == null
+                ? null
+                : "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+        String certificates = settings.get(LinkSettingNames.REGISTRY_CERTIFICATES);
+        this.tls = certificates == null ? null : trusting(certificates);
+    }
+
+    private static String checked(String url) {
+        String problem = LinkSettingNames.REGISTRY_URL + " must be one http or https URL, without a login or a query. Put"
+                + " the login into " + LinkSettingNames.REGISTRY_LOGIN;
+        try {
+            URI uri = new URI(url.strip());
+            if (!String.valueOf(uri.getScheme()).matches("https?")
+                    || uri.getHost() == null
+                    || uri.getPort() > 65_535
+                    || uri.getUserInfo() != null
+                    || uri.getQuery() != null
+                    || uri.getFragment() != null) {
+                throw LinkException.invalid(problem);
+            }
+            return uri.toASCIIString().replaceFirst("/$", "");
+        } catch (URISyntaxException mayQuoteASecret) {
+            throw LinkException.invalid(problem);
+        }
+    }
+
+    private static SSLSocketFactory trusting(String certificates) {
+        try {
+            SslContextBuilder builder = SslContextBuilder.forClient()
+                    .sslProvider(SslProvider.JDK)
+                    .trustManager(new ByteArrayInputStream(certificates.getBytes(StandardCharsets.UTF_8)));
+            return ((JdkSslContext) builder.build()).context().getSocketFactory();
+        } catch (SSLException | IllegalArgumentException e) {
+            throw LinkException.invalid(
+                    LinkSettingNames.REGISTRY_CERTIFICATES + " must be certificates as PEM text: " + e.getMessage());
+        }
+    }
+
+    /** Returns a JSON object or array, or empty for the status 404. */
+    <T> Optional<T> get(String path, Class<T> type) {
+        try {
+            return body(path).map(body -> ExportJson.parse(body, type));
+        } catch (RegistryException e) {
+            throw failure(path, e.getMessage() + " Check " + LinkSettingNames.REGISTRY_URL);
+        } catch (SSLException e) {
+            throw failure(
+                    path,
+                    "The TLS handshake failed: " + TlsFailures.describe(e, "the registry") + ". Check the URL and "
+                            + LinkSettingNames.REGISTRY_CERTIFICATES);
+        } catch (IOException e) {
+            throw failure(path, e + ". Check " + LinkSettingNames.REGISTRY_URL);
+        }
+    }
+
+    LinkException failure(String path, String cause) {
+        return LinkException.unavailable("cannot read " + url + path + ". " + cause);
+    }
+
+    private Optional<byte[]> body(String path) throws IOException {
+        long start = clock.monotonicNanos();
+        HttpURLConnection http = (HttpURLConnection) URI.create(url + path).toURL().openConnection();
+        if (tls != null && http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(tls);
+        }
+        http.setConnectTimeout((int) TIMEOUT.toMillis());
+        http.setReadTimeout((int) TIMEOUT.toMillis());
+        http.setInstanceFollowRedirects(false);
+        http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+        // Without this header, registries leave out the GUID.
+        http.setRequestProperty("Confluent-Accept-Unknown-Properties", "true");
+        if (authorization != null) {
+            http.setRequestProperty("Authorization", authorization);
+        }
+        int status = http.getResponseCode();
+        // Reading a body to its end lets the next request use the same connection.
+        try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+            byte[] body = in == null ? new byte[0] : read(in, path, start);
+            if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw failure(path, "The registry responded with status " + status + advice(status));
+            }
+            return status == HttpURLConnection.HTTP_OK ? Optional.of(body) : Optional.empty();
+        }
+    }
+
+    private byte[] read(InputStream in, String path, long startNanos) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] chunk = new byte[8 << 10];
+        for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
+            if (body.size() + count > RESPONSE_BYTES_MAX) {
+                throw failure(path, "The response has more than " + RESPONSE_BYTES_MAX + " bytes");
+            }
+            if (clock.monotonicNanos() - startNanos > TIMEOUT.toNanos()) {
+                throw new SocketTimeoutException("no complete response within " + TIMEOUT.toSeconds() + " s");
+            }
+            body.write(chunk, 0, count);
+        }
+        return body.toByteArray();
+    }
+
+    private static String advice(int status) {
+        return switch (status) {
+            case HttpURLConnection.HTTP_UNAUTHORIZED -> ". Check the login in " + LinkSettingNames.REGISTRY_LOGIN;
+            case HttpURLConnection.HTTP_FORBIDDEN -> ". Let the link's user read all subjects and configs";
+            default -> status / 100 == 3 ? ". A link follows no redirect. Set the URL that it leads to" : "";
+        };
+    }
+}

@@ -1,0 +1,284 @@
+package io.rowlock.node.link;
+
+import java.util.concurrent.CompletionException;
+import io.rowlock.registry.rules.Export;
+import io.rowlock.registry.rest.ExportJson;
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.HashMap;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.protocol.link.LinkSettingNames;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.rules.RegistryLimits;
+import java.util.Set;
+import io.rowlock.ports.async.Stages;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import io.rowlock.ports.WorkerPool;
+import io.rowlock.node.link.SourceSubject.Latest;
+import io.rowlock.ports.Clock;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+
+/**
+ * Reads the registry of one link, and remembers its content. Confluent's API has no feed of changes. Each read therefore lists the
+ * latest versions, and requests only the subjects whose latest version has changed. It also requests a few others in turn, to find
+ * changed configs and deletions of older versions. Thread-safe and non-blocking.
+ */
+final class SourceRegistry {
+
+    static final int SUBJECTS_IN_TURN = 20;
+
+    private static final System.Logger LOG = System.getLogger(SourceRegistry.class.getName());
+
+    /** A read ends after this time, and the next one continues. */
+    private static final Duration READ_LIMIT = Duration.ofSeconds(10);
+
+    /** Also covers the requests that are in flight when that time ends. */
+    private static final Duration STUCK_LIMIT = Duration.ofSeconds(16);
+
+    /** The JDK keeps 5 idle connections to a server. */
+    private static final int THREADS = 4;
+
+    private static final int PAGE_VERSIONS = 200;
+
+    /**
+     * The result of a read.
+     *
+     * @param subjects includes the global config
+     * @param unread the number of subjects for which the time did not suffice
+     */
+    record Content(List<SourceSubject> subjects, List<LinkFinding> findings, int unread) {}
+
+    /** Ends the read of a subject. */
+    private static final class OutOfTimeException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        OutOfTimeException() {
+            super(null, null, false, false);
+        }
+    }
+
+    private final Map<String, String> settings;
+    private final Clock clock;
+    private final WorkerPool workers = new WorkerPool(
+            "rowlock-link-schemas",
+            THREADS,
+            thrown -> LOG.log(System.Logger.Level.ERROR, "Failed to read a source's schemas", thrown));
+    private final Map<String, SourceSubject> subjects = new ConcurrentHashMap<>();
+
+    /** The versions so far of the subjects whose read has not ended, so that a long subject completes over several reads. */
+    private final Map<String, Map<Integer, Export.Version>> partial = new ConcurrentHashMap<>();
+
+    private final AtomicInteger turn = new AtomicInteger();
+    private volatile @Nullable RegistryHttp client;
+
+    SourceRegistry(Map<String, String> settings, Clock clock) {
+        this.settings = settings;
+        this.clock = clock;
+    }
+
+    boolean hasSettings(Map<String, String> other) {
+        return settings.equals(other);
+    }
+
+    /** Fails with a {@link LinkException}. */
+    CompletionStage<Content> read() {
+        long start = clock.monotonicNanos();
+        return CompletableFuture.supplyAsync(() -> new Read(start).start(), workers)
+                .thenCompose(content -> content)
+                .orTimeout(STUCK_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .exceptionally(failure -> {
+                    throw Stages.cause(failure) instanceof TimeoutException
+                            ? tooSlow()
+                            : new CompletionException(Stages.cause(failure));
+                });
+    }
+
+    private static LinkException tooSlow() {
+        return LinkException.unavailable("the source's registry did not respond in time. Check its load, and the network");
+    }
+
+    private RegistryHttp client() {
+        RegistryHttp known = client;
+        if (known == null) {
+            known = new RegistryHttp(settings, clock);
+            client = known;
+        }
+        return known;
+    }
+
+    /** One read. It runs on the workers. */
+    private final class Read {
+
+        private final RegistryHttp http = client();
+        private final long startNanos;
+        private final List<LinkFinding> findings = new ArrayList<>();
+        private final AtomicLong chars = new AtomicLong();
+        private final AtomicInteger versions = new AtomicInteger();
+        private volatile boolean failed;
+
+        Read(long startNanos) {
+            this.startNanos = startNanos;
+        }
+
+        CompletionStage<Content> start() {
+            if (isLate()) {
+                throw tooSlow();
+            }
+            Set<String> names = names();
+            subjects.keySet().retainAll(names);
+            partial.keySet().retainAll(names);
+            subjects.values().forEach(subject -> subject.versions().forEach(this::count));
+            partial.values().forEach(read -> read.values().forEach(this::count));
+            SourceSubject global = SourceSubject.readGlobal(http);
+            Map<String, Latest> latest = subjects.isEmpty() ? Map.of() : latestVersions();
+            return Stages.forEach(
+                            due(names, latest),
+                            name -> CompletableFuture.supplyAsync(() -> refresh(name, latest.get(name)), workers))
+                    .thenApply(done -> content(global, Collections.frequency(done, false)));
+        }
+
+        private Set<String> names() {
+            String path = "/subjects?deleted=true";
+            JsonArray listed = http.get(path, JsonArray.class)
+                    .orElseThrow(() -> http.failure(path, "It was not found. Check " + LinkSettingNames.REGISTRY_URL));
+            if (listed.size() > RegistryLimits.ENTRIES) {
+                throw tooLarge();
+            }
+            Set<String> names = new TreeSet<>();
+            for (Object element : listed) {
+                if (!(element instanceof String name)) {
+                    throw http.failure(path, "The response is not a list of subjects");
+                }
+                try {
+                    names.add(ExportJson.subject(name));
+                } catch (RegistryException e) {
+                    String shown = name.substring(0, Math.min(name.length(), RegistryLimits.SUBJECT_CHARS));
+                    findings.add(SourceSubject.finding(shown, "It is not imported. " + e.getMessage()));
+                }
+            }
+            return names;
+        }
+
+        /** The list only saves requests. Some registries do not have it, and a subject that it lacks is requested. */
+        private Map<String, Latest> latestVersions() {
+            Map<String, Latest> latest = new HashMap<>();
+            try {
+                for (int offset = 0; latest.size() == offset && offset < RegistryLimits.ENTRIES && !isLate(); ) {
+                    String path = "/schemas?latestOnly=true&limit=" + PAGE_VERSIONS + "&offset=" + offset;
+                    for (Object element : http.get(path, JsonArray.class).orElseGet(JsonArray::new)) {
+                        if (element instanceof JsonObject json
+                                && json.getValue("subject") instanceof String name
+                                && name.length() <= RegistryLimits.SUBJECT_CHARS
+                                && json.getValue("version") instanceof Integer number
+                                && json.getValue("id") instanceof Integer id) {
+                            latest.put(name, new Latest(number, id));
+                        }
+                    }
+                    offset += PAGE_VERSIONS;
+                }
+            } catch (LinkException e) {
+                LOG.log(System.Logger.Level.DEBUG, "Requesting every subject instead: {0}", e.getMessage());
+            }
+            return latest;
+        }
+
+        private Set<String> due(Set<String> names, Map<String, Latest> latest) {
+            List<String> all = List.copyOf(names);
+            Set<String> due = new LinkedHashSet<>();
+            all.stream().filter(name -> !subjects.containsKey(name)).forEach(due::add);
+            for (String name : all) {
+                SourceSubject known = subjects.get(name);
+                // Without a list, a deleted subject that has a new version would look unchanged.
+                if (known != null && (latest.isEmpty() || !Objects.equals(known.latest(), latest.get(name)))) {
+                    due.add(name);
+                }
+            }
+            int first = turn.getAndAdd(SUBJECTS_IN_TURN);
+            for (int i = 0; i < Math.min(SUBJECTS_IN_TURN, all.size()); i++) {
+                due.add(all.get(Math.floorMod(first + i, all.size())));
+            }
+            return due;
+        }
+
+        /** Returns false if the time did not suffice. */
+        private boolean refresh(String name, @Nullable Latest latest) {
+            if (failed || isLate()) {
+                return false;
+            }
+            Map<Integer, Export.Version> read = partial.computeIfAbsent(name, any -> new ConcurrentHashMap<>());
+            SourceSubject before = subjects.get(name);
+            Map<Integer, Export.Version> known = new HashMap<>(read);
+            // After a permanent deletion, the same numbers name other schemas. The latest version then has another id.
+            if (before != null && isContinued(before, latest)) {
+                before.versions().forEach(version -> known.put(version.number(), version));
+                if (latest == null && before.latest() != null) {
+                    // Without the list, only the version itself shows its id.
+                    known.remove(Objects.requireNonNull(before.latest()).number());
+                }
+            }
+            try {
+                subjects.put(name, SourceSubject.read(http, name, known, version -> {
+                    if (before == null || before.versions().stream().noneMatch(old -> old.number() == version.number())) {
+                        count(version);
+                    }
+                    read.put(version.number(), version);
+                    if (isLate()) {
+                        throw new OutOfTimeException();
+                    }
+                }));
+                partial.remove(name);
+                return true;
+            } catch (OutOfTimeException continuesInTheNextRead) {
+                return false;
+            } catch (LinkException e) {
+                failed = true;
+                throw e;
+            }
+        }
+
+        private void count(Export.Version version) {
+            if (versions.incrementAndGet() > RegistryLimits.ENTRIES
+                    || chars.addAndGet(version.definition().size()) > 2L * RegistryLimits.TOTAL_SCHEMA_CHARS) {
+                throw tooLarge();
+            }
+        }
+
+        private boolean isLate() {
+            return clock.monotonicNanos() - startNanos > READ_LIMIT.toNanos();
+        }
+
+        private Content content(SourceSubject global, int unread) {
+            List<SourceSubject> all = new ArrayList<>(new TreeMap<>(subjects).values());
+            all.add(global);
+            all.forEach(subject -> findings.addAll(subject.findings()));
+            return new Content(all, findings, unread);
+        }
+    }
+
+    private static boolean isContinued(SourceSubject before, @Nullable Latest latest) {
+        return latest == null
+                || before.versions().stream()
+                        .noneMatch(version -> version.number() == latest.number() && version.id() != latest.id());
+    }
+
+    private static LinkException tooLarge() {
+        return LinkException.invalid("the source's registry has more than " + RegistryLimits.ENTRIES + " versions, or more than "
+                + 2L * RegistryLimits.TOTAL_SCHEMA_CHARS + " characters in them. Permanently delete unused subjects there");
+    }
+}
