@@ -1,5 +1,8 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.ports.Clock;
+import io.rowlock.broker.link.spi.LinkPorts;
+import io.rowlock.broker.link.spi.LinkReportStore;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
@@ -15,6 +18,9 @@ import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.wire.RequestTrace;
 import io.rowlock.node.config.NodeSettings;
+import io.rowlock.node.link.SchemaCopier;
+import io.rowlock.node.link.SecuredSourceNetworks;
+import io.rowlock.node.registry.NodeRegistry;
 import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
@@ -30,10 +36,14 @@ public class BrokerEngine implements Engine {
 
     private final ListenerCertificates certificates;
     private final AgroalDataSource outboxPool;
+    private final NodeRegistry registry;
+    private final LinkReportStore linkReports;
     private volatile @Nullable RunningBroker broker;
     private volatile List<SourceSettings> outboxSources = List.of();
 
-    BrokerEngine(ListenerCertificates certificates, @DataSource("coordinator") AgroalDataSource outboxPool) {
+    BrokerEngine(ListenerCertificates certificates, @DataSource("coordinator") AgroalDataSource outboxPool, NodeRegistry registry, LinkReportStore linkReports) {
+        this.registry = registry;
+        this.linkReports = linkReports;
         this.outboxPool = outboxPool;
         this.certificates = certificates;
     }
@@ -71,6 +81,11 @@ public class BrokerEngine implements Engine {
         started.attachOutbox(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool));
         settings.outboxSources().forEach(source -> started.attachOutbox(source.name(), JdbcOutboxSource.of(source)));
         outboxSources = settings.outboxSources();
+        Clock clock = context.environment().clock();
+        started.startLinks(new LinkPorts(
+                new SecuredSourceNetworks(context.vertx(), clock),
+                linkReports,
+                List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock))));
         broker = started;
     }
 
