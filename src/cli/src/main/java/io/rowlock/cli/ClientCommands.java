@@ -2,6 +2,7 @@ package io.rowlock.cli;
 
 import io.rowlock.cli.cluster.ClusterCommand;
 import io.rowlock.cli.group.GroupCommand;
+import io.rowlock.cli.link.LinkCommand;
 import io.rowlock.cli.profile.ProfileCommand;
 import io.rowlock.cli.records.ConsumeCommand;
 import io.rowlock.cli.records.ProduceCommand;
@@ -31,6 +32,7 @@ public final class ClientCommands {
                 new AclCommand(terminal),
                 new QuotaCommand(terminal),
                 new ClusterCommand(terminal),
+                new LinkCommand(terminal),
                 new ProfileCommand(terminal));
     }
 }

@@ -7,7 +7,6 @@ import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.protocol.ErrorCode;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -53,7 +52,8 @@ public abstract class ClientCommand {
             return 0;
         } catch (CommandException e) {
             if (e.reason() != CommandException.Reason.OUTPUT_CLOSED) {
-                terminal.note(e.getMessage() + advice(e.error()));
+                ErrorCode error = e.error();
+                terminal.note(e.getMessage() + (error == null ? "" : advice(error)));
             }
             return switch (e.reason()) {
                 case FAILED -> 1;
@@ -66,10 +66,8 @@ public abstract class ClientCommand {
         }
     }
 
-    private static String advice(@Nullable ErrorCode error) {
-        if (error == null) {
-            return "";
-        }
+    /** Returns the sentence that follows the message of an error, with a leading space, or nothing. */
+    protected String advice(ErrorCode error) {
         return switch (error) {
             case UNKNOWN_TOPIC_OR_PARTITION -> " See rowlock topic list.";
             case GROUP_ID_NOT_FOUND -> " See rowlock group list.";

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
@@ -52,13 +53,23 @@ public final class SettingsFile {
      * @throws InvalidConfigException if the file is unreadable, or its meaning is unclear
      */
     public static SettingsFile read(Disk disk, Path path, Predicate<String> rejectsLoneBackslash) {
+        return read(disk, path, rejectsLoneBackslash, SettingText::stripLeading);
+    }
+
+    /** Like {@link #read(Disk, Path, Predicate)}, but also ignores the spaces at the end of each line. */
+    public static SettingsFile readTrimmed(Disk disk, Path path, Predicate<String> rejectsLoneBackslash) {
+        return read(disk, path, rejectsLoneBackslash, SettingText::strip);
+    }
+
+    private static SettingsFile read(
+            Disk disk, Path path, Predicate<String> rejectsLoneBackslash, UnaryOperator<String> trim) {
         try (DiskFile opened = disk.openForRead(path)) {
             if (opened.size() > BYTES_MAX) {
                 throw new InvalidConfigException(path
                         + " is larger than 1 MiB, the limit for a settings file: check that it is the right file.");
             }
             SettingsFile file = new SettingsFile(path, rejectsLoneBackslash);
-            file.parse(file.decode(disk.readAll(path)));
+            file.parse(file.decode(disk.readAll(path)), trim);
             return file;
         } catch (AccessDeniedException e) {
             throw new InvalidConfigException(path + " cannot be read: give this user permission to read it.");
@@ -94,11 +105,11 @@ public final class SettingsFile {
         }
     }
 
-    private void parse(String text) throws IOException {
+    private void parse(String text, UnaryOperator<String> trim) throws IOException {
         if (text.startsWith("{\\rtf")) {
             throw new InvalidConfigException(path + " is a rich text document: save it as plain text in UTF-8.");
         }
-        List<String> lines = text.lines().map(SettingText::stripLeading).toList();
+        List<String> lines = text.lines().map(trim).toList();
         int next = 0;
         while (next < lines.size()) {
             String line = lines.get(next++);
