@@ -4,6 +4,8 @@ import { segments } from './core/location.js'
 import { html } from './core/render.js'
 import { groupPage } from './groups/group.js'
 import { groupsPage } from './groups/list.js'
+import { linkPage } from './links/link.js'
+import { linksPage } from './links/list.js'
 import { outboxesPage } from './outbox/list.js'
 import { outboxPage } from './outbox/outbox.js'
 import { nodePage } from './overview/node.js'
@@ -38,6 +40,7 @@ export const ROUTES = [
   { segment: 'groups', list: groupsPage, item: groupPage, menu: ['Groups', 'groups'] },
   { segment: 'transactions', list: transactionsPage, menu: ['Transactions', 'transactions'] },
   { segment: 'outboxes', list: outboxesPage, item: outboxPage, menu: ['Outboxes', 'outbox'] },
+  { segment: 'links', list: linksPage, item: linkPage, menu: ['Links', 'link'] },
   { segment: 'schemas', list: subjectsPage, item: subjectPage, menu: ['Schemas', 'schemas'] },
   { segment: 'users', list: usersPage, menu: ['Users', 'users'] },
   { segment: 'acls', list: aclsPage, menu: ['ACLs', 'lock'] },

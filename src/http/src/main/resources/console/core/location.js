@@ -53,5 +53,6 @@ export const linkTo = {
   topic: (/** @type {string} */ name, tab = 'records') => path`#/topics/${name}/${tab}`,
   group: (/** @type {string} */ id, tab = 'offsets') => path`#/groups/${id}/${tab}`,
   outbox: (/** @type {string} */ name, tab = 'backlog') => path`#/outboxes/${name}/${tab}`,
+  link: (/** @type {string} */ name, tab = 'topics') => path`#/links/${name}/${tab}`,
   subject: (/** @type {string} */ name) => path`#/schemas/${name}`,
 }

@@ -23,6 +23,8 @@ const DETAILS = {
   'outbox-failing': ['Show outboxes', '#/outboxes'],
   'outbox-delayed': ['Show outboxes', '#/outboxes'],
   'outbox-parked': ['Show outboxes', '#/outboxes'],
+  'link-problems': ['Show links', '#/links'],
+  'link-delayed': ['Show links', '#/links'],
 }
 
 /** @param {import('../core/scope.js').Scope} scope */

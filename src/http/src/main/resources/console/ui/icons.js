@@ -10,6 +10,7 @@ const PATHS = {
   groups: 'M9 3h6v6H9zM3 15h6v6H3zM15 15h6v6h-6zM12 9v3M6 15v-3h12v3',
   transactions: 'M4 8h15l-4-4M20 16H5l4 4',
   outbox: 'M4 14v6h16v-6M12 15V4M8 8l4-4l4 4',
+  link: 'M9 7H7a5 5 0 0 0 0 10h2M15 7h2a5 5 0 0 1 0 10h-2M8 12h8',
   schemas: 'M9 4H7v6l-3 2l3 2v6h2M15 4h2v6l3 2l-3 2v6h-2',
   users: 'M8 8a4 4 0 1 0 8 0a4 4 0 1 0-8 0M4 21c0-8 16-8 16 0',
   lock: 'M5 11h14v10H5zM8 11V7a4 4 0 0 1 8 0v4',

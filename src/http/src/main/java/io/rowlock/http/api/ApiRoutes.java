@@ -9,6 +9,7 @@ import io.rowlock.http.api.resources.AclRoutes;
 import io.rowlock.http.api.resources.ClusterRoutes;
 import io.rowlock.http.api.resources.ConfigRoutes;
 import io.rowlock.http.api.resources.GroupRoutes;
+import io.rowlock.http.api.resources.LinkRoutes;
 import io.rowlock.http.api.resources.OutboxDatabase;
 import io.rowlock.http.api.resources.OutboxRoutes;
 import io.rowlock.http.api.resources.TopicRoutes;
@@ -49,6 +50,7 @@ public final class ApiRoutes {
         GroupRoutes.register(routes);
         TransactionRoutes.register(routes);
         OutboxRoutes.register(routes, stats, outboxes);
+        LinkRoutes.register(routes);
         UserRoutes.register(routes);
         AclRoutes.register(routes);
         new RecordRoutes(decoder)

@@ -80,6 +80,13 @@ class ApiRightsTest extends OnOneNode {
             GET /outboxes/cluster/parked                |
             POST /outboxes/cluster/parked/1/retry       |
             DELETE /outboxes/cluster/parked/1           |
+            GET /links                                  |
+            GET /links/any                              |
+            GET /links/any/problems                     |
+            GET /links/any/topics                       |
+            GET /links/any/partitions                   |
+            POST /links/any/pause                       |
+            POST /links/any/resume                      |
             GET /users                                  |
             POST /users                                 | {'name':'a','password':'b'}
             PUT /users/admin                            | {'password':'b'}

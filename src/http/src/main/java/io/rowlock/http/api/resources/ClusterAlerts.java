@@ -23,11 +23,14 @@ final class ClusterAlerts {
             BrokerMetrics.TRANSACTION_AGE,
             BrokerMetrics.OUTBOX_FAILING,
             BrokerMetrics.OUTBOX_AGE,
-            BrokerMetrics.OUTBOX_PARKED);
+            BrokerMetrics.OUTBOX_PARKED,
+            BrokerMetrics.LINK_PROBLEMS,
+            BrokerMetrics.LINK_LAG_SECONDS);
 
     // The Prometheus rules in docker/prometheus/alerts.yaml have the same thresholds.
     static final long LONG_TRANSACTION_SECONDS = 300;
     static final long OUTBOX_DELAY_SECONDS = 60;
+    static final long LINK_LAG_SECONDS = 60;
 
     @Schema(name = "Attention")
     record Alert(
@@ -46,7 +49,9 @@ final class ClusterAlerts {
                         "long-transaction",
                         "outbox-failing",
                         "outbox-delayed",
-                        "outbox-parked"
+                        "outbox-parked",
+"link-problems",
+"link-delayed"
                     })
             String kind,
 
@@ -78,6 +83,7 @@ final class ClusterAlerts {
         }
         readings.byNode().forEach(items::checkNode);
         readings.byNode().forEach(items::checkOutboxes);
+        readings.byNode().values().forEach(items::checkLinks);
         return Stream.concat(items.critical.stream(), items.warnings.stream()).toList();
     }
 
@@ -123,6 +129,20 @@ final class ClusterAlerts {
                         "outbox-parked",
                         id,
                         have(rows.longValue(), "row") + " been parked in the outbox \"" + name + "\".");
+            }
+        });
+    }
+
+    private void checkLinks(NodeStats.Reading reading) {
+        reading.byLabel(BrokerMetrics.LINK_PROBLEMS).forEach((name, count) -> {
+            if (count > 0) {
+                String problems = count.longValue() + (count > 1 ? " problems." : " problem.");
+                warn("link-problems", null, "The link " + name + " has " + problems);
+            }
+        });
+        reading.byLabel(BrokerMetrics.LINK_LAG_SECONDS).forEach((name, lag) -> {
+            if (lag >= LINK_LAG_SECONDS) {
+                warn("link-delayed", null, "The link " + name + " is " + lag.longValue() + " s behind its source.");
             }
         });
     }

@@ -20,6 +20,7 @@ class ClusterAlertsTest {
         assertThat(thresholds(rules, BrokerMetrics.TRANSACTION_AGE))
                 .containsExactly(ClusterAlerts.LONG_TRANSACTION_SECONDS);
         assertThat(thresholds(rules, BrokerMetrics.OUTBOX_AGE)).containsExactly(ClusterAlerts.OUTBOX_DELAY_SECONDS);
+        assertThat(thresholds(rules, BrokerMetrics.LINK_LAG_SECONDS)).containsExactly(ClusterAlerts.LINK_LAG_SECONDS);
     }
 
     private static List<Long> thresholds(String rules, Metric metric) {
