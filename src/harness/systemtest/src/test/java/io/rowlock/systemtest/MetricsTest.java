@@ -8,6 +8,7 @@ import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
+import io.rowlock.systemtest.process.ServerProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the Prometheus metrics of three nodes after some traffic, and the alerts, dashboards and docs that use them.
  * Also compares the metrics of groups with the SQL views.
  */
+@ExtendWith(SharedBroker.class)
 class MetricsTest {
     private static final int RECORDS = 200;
     private static final int RECORD_BYTES = 1_000;
@@ -65,7 +68,8 @@ class MetricsTest {
     private static String group = "";
 
     @BeforeAll
-    static void work() {
+    static void work(ServerProcess source) {
+        link(source);
         topic = Clients.topic(cluster, "measured", List.of(List.of(1, 2, 3), List.of(2, 3, 1)), Map.of());
         group = Clients.uniqueName("measured");
         try (Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of("linger.ms", 0))) {
@@ -86,7 +90,16 @@ class MetricsTest {
                     seen = scrape();
                     assertThat(seen.sum(lag)).as(lag).isEqualTo(RECORDS / 2.0);
                     assertThat(seen.sum("rowlock_lease_held")).as("leases").isEqualTo(Cluster.NODES);
+                    assertThat(seen.names()).contains("rowlock_link_lag_seconds");
                 });
+    }
+
+    /** A link has metrics even if it copies nothing, and then it changes no other metric. */
+    private static void link(ServerProcess source) {
+        String line = "link create idle --topic none-.+ --group none --no-acls --source %s --bootstrap-server %s";
+        cluster.node(1)
+                .run(line.formatted(source.bootstrap(), cluster.bootstrap()).split(" "))
+                .expectSuccess();
     }
 
     private static void consumeHalf() {
