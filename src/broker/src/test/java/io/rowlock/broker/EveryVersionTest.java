@@ -64,6 +64,11 @@ import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.DescribeLinksRequest;
+import io.rowlock.protocol.message.DescribeLinksResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,7 +125,9 @@ class EveryVersionTest {
             ApiKey.OFFSET_COMMIT,
             ApiKey.OFFSET_FETCH,
             ApiKey.OFFSET_DELETE,
-            ApiKey.DELETE_RECORDS);
+            ApiKey.DELETE_RECORDS,
+            ApiKey.ALTER_LINK,
+            ApiKey.DESCRIBE_LINKS);
 
     /** With what sibling classes ask. */
     private static final Set<ApiKey> ADVERTISED = Stream.of(
@@ -237,8 +244,31 @@ class EveryVersionTest {
             case OFFSET_COMMIT -> offsets().commitsOffsets(version);
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
+            case ALTER_LINK -> altersLinks(version);
+            case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
         }
+    }
+
+    private void altersLinks(int version) throws IOException {
+        AlterLinkRequest request = new AlterLinkRequest().setName(UNKNOWN);
+        AlterLinkResponse paused = ask(ApiKey.ALTER_LINK, version, request.setOperation(LinkOperation.PAUSE.code()));
+        assertThat(paused.errorCode()).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND.code());
+
+        for (byte operation : new byte[] {-1, Byte.MAX_VALUE, LinkOperation.CREATE.code()}) {
+            AlterLinkResponse invalid = ask(ApiKey.ALTER_LINK, version, request.setOperation(operation));
+            assertThat(invalid.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
+            assertThat(invalid.errorMessage()).isNotBlank();
+        }
+    }
+
+    private void describesLinks(int version) throws IOException {
+        DescribeLinksResponse all = ask(ApiKey.DESCRIBE_LINKS, version, new DescribeLinksRequest());
+        assertThat(all.errorCode()).isZero();
+        assertThat(all.links()).isEmpty();
+
+        DescribeLinksResponse one = ask(ApiKey.DESCRIBE_LINKS, version, new DescribeLinksRequest().setName(UNKNOWN));
+        assertThat(one.errorCode()).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND.code());
     }
 
     private GroupVersions groups() {

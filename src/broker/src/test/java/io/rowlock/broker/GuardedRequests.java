@@ -87,6 +87,9 @@ import io.rowlock.protocol.message.StreamsGroupDescribeRequest;
 import io.rowlock.protocol.message.SyncGroupRequest;
 import io.rowlock.protocol.message.UnregisterBrokerRequest;
 import io.rowlock.protocol.message.UpdateFeaturesRequest;
+import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.DescribeLinksRequest;
 import java.util.List;
 import java.util.UUID;
 
@@ -340,6 +343,13 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                                 .setKey("producer_byte_rate")
                                                 .setValue(1_000))))),
                         onCluster(ALTER_CONFIGS));
+            case ALTER_LINK ->
+                needs(
+                        new AlterLinkRequest()
+                                .setOperation(LinkOperation.SEAL.code())
+                                .setTopics(List.of(topic)),
+                        onCluster(ALTER));
+            case DESCRIBE_LINKS -> needs(new DescribeLinksRequest(), onCluster(DESCRIBE));
             default ->
                 throw new AssertionError(
                         api + " is served. Add a request and the rights that it requires to GuardedRequests.");

@@ -25,12 +25,17 @@ record MessageKind(Class<? extends ApiMessage> ours, Class<? extends Message> ka
 
     /** The APIs that Kafka has too. */
     static List<ApiKey> kafkaApis() {
-        return Stream.of(ApiKey.values()).filter(api -> !api.isPeerOnly()).toList();
+        return Stream.of(ApiKey.values()).filter(api -> !isRowlocks(api)).toList();
     }
 
-    private static boolean isPeerOnly(String file) {
+    /** Whether it is one of Rowlock's own APIs, whose keys start at 1000. */
+    static boolean isRowlocks(ApiKey api) {
+        return api.id() >= 1000;
+    }
+
+    private static boolean isRowlocks(String file) {
         return Stream.of(ApiKey.values())
-                .anyMatch(api -> api.isPeerOnly() && file.matches(api.apiName() + "(Request|Response).class"));
+                .anyMatch(api -> isRowlocks(api) && file.matches(api.apiName() + "(Request|Response).class"));
     }
 
     /** All messages that were generated from Kafka's schemas. */
@@ -44,7 +49,7 @@ record MessageKind(Class<? extends ApiMessage> ours, Class<? extends Message> ka
             try (Stream<Path> files = Files.list(root.resolve("io/rowlock/protocol/message"))) {
                 return files.map(file -> file.getFileName().toString())
                         .filter(name -> name.endsWith(".class") && !name.contains("$") && !name.contains("-"))
-                        .filter(name -> !isPeerOnly(name))
+                        .filter(name -> !isRowlocks(name))
                         .map(name -> of(name.substring(0, name.length() - ".class".length())))
                         .sorted((a, b) -> a.name().compareTo(b.name()))
                         .toList();

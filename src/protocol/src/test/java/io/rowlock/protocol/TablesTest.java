@@ -43,6 +43,12 @@ class TablesTest {
     }
 
     @Test
+    void ofRowlocksOwnApisOnlyThoseOfLinksAreForClients() {
+        assertThat(Arrays.stream(ApiKey.values()).filter(api -> MessageKind.isRowlocks(api) && !api.isPeerOnly()))
+                .containsExactly(ApiKey.ALTER_LINK, ApiKey.DESCRIBE_LINKS);
+    }
+
+    @Test
     void unknownApisAndVersionsAreAValue() {
         assertThat(ApiKey.forId(0)).isEqualTo(ApiKey.PRODUCE);
         assertThat(ApiKey.forId(4)).as("removed in 4.0").isNull();

@@ -34,7 +34,7 @@ final class Campaign implements AutoCloseable {
         random = new Random(seed);
         generator = new RequestGenerator(random);
         mutator = new Mutator(random);
-        apis = broker.versions().keySet().stream()
+        apis = broker.kafkaVersions().keySet().stream()
                 .sorted(Comparator.naturalOrder())
                 .toList();
         connection = new Connection(broker);

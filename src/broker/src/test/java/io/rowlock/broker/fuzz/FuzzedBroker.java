@@ -29,8 +29,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.common.protocol.ApiKeys;
 
 /** A whole broker on a simulated disk, with some topics, and what requests may need to know of it. */
 final class FuzzedBroker implements AutoCloseable {
@@ -129,6 +131,13 @@ final class FuzzedBroker implements AutoCloseable {
     /** What is served: the lowest and the highest version. */
     Map<ApiKey, short[]> versions() {
         return versions;
+    }
+
+    /** Like {@link #versions}, without Rowlock's own APIs, because the requests are generated from Kafka's schemas. */
+    Map<ApiKey, short[]> kafkaVersions() {
+        Map<ApiKey, short[]> known = new TreeMap<>(versions);
+        known.keySet().removeIf(api -> !ApiKeys.hasId(api.id()));
+        return known;
     }
 
     /** In which version a request of {@code version} is answered: ApiVersions also where it is not served (KIP-511). */

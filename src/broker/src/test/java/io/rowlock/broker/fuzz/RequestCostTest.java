@@ -14,7 +14,6 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
@@ -58,7 +57,7 @@ class RequestCostTest {
     @Test
     void whatARequestCostsIsInProportionToItsLength() throws IOException {
         int requests = 0;
-        for (Map.Entry<ApiKey, short[]> each : new TreeMap<>(broker.versions()).entrySet()) {
+        for (Map.Entry<ApiKey, short[]> each : broker.kafkaVersions().entrySet()) {
             ApiKey api = each.getKey();
             short[] served = each.getValue();
             short lowest = ApiKeys.forId(api.id()).messageType.lowestSupportedVersion();

@@ -46,6 +46,7 @@ class CompatibilityTest {
     private static final Path DOCS = ProjectLayout.root().resolve("docs");
 
     private final Map<ApiKeys, ApiVersion> served = new TreeMap<>();
+    private final Set<Short> ownApiKeys = new TreeSet<>();
 
     @Test
     void thePagesSayWhatTheNodeAndTheTestsSay(ServerProcess server) {
@@ -93,6 +94,15 @@ class CompatibilityTest {
     }
 
     @Test
+    void thePageListsTheApisThatKafkaDoesNotHave(ServerProcess server) throws IOException {
+        assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
+        askForApis(server);
+        String page = Files.readString(DOCS.resolve("reference/kafka-apis.md"));
+
+        assertThat(ownApiKeys).isNotEmpty().allSatisfy(key -> assertThat(page).contains("\n| " + key + " | "));
+    }
+
+    @Test
     void theVersionsNamedAreThoseThatRun() throws IOException {
         Map<String, String> locks =
                 Map.of("kafkajs", lock("kafkajs"), "@platformatic/kafka", lock("platformatic-kafka"));
@@ -121,7 +131,13 @@ class CompatibilityTest {
             ByteBuffer answer = Objects.requireNonNull(connection.receive());
             answer.getInt();
             ApiVersionsResponseData data = new ApiVersionsResponseData(new ByteBufferAccessor(answer), (short) 0);
-            data.apiKeys().forEach(api -> served.put(ApiKeys.forId(api.apiKey()), api));
+            for (ApiVersion api : data.apiKeys()) {
+                if (ApiKeys.hasId(api.apiKey())) {
+                    served.put(ApiKeys.forId(api.apiKey()), api);
+                } else {
+                    ownApiKeys.add(api.apiKey());
+                }
+            }
         }
     }
 

@@ -14,6 +14,10 @@ public enum AcceptedDifference {
             "ApiVersions lists fewer APIs",
             "only supported APIs are advertised",
             d -> d.api().equals("ApiVersions") && d.path().equals("api_keys[]") && isAbsent(d.rowlock())),
+    OWN_APIS(
+            "ApiVersions lists the API keys 1030 and 1031",
+            "these APIs manage cluster links, and clients ignore keys that they do not know",
+            d -> d.api().equals("ApiVersions") && d.element().matches("103[01]") && isAbsent(d.kafka())),
     FEATURES(
             "ApiVersions lists other features",
             "Rowlock has feature levels of its own, and no metadata.version or kraft.version",

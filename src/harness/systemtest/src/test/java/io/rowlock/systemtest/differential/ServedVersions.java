@@ -35,9 +35,10 @@ final class ServedVersions {
         for (Object each :
                 (List<?>) Objects.requireNonNull(peer.exchange(request).get("api_keys"))) {
             Map<?, ?> row = (Map<?, ?>) each;
-            found.put(
-                    ApiKeys.forId(number(row, "api_key")),
-                    new Range(number(row, "min_version"), number(row, "max_version")));
+            int key = number(row, "api_key");
+            if (ApiKeys.hasId(key)) {
+                found.put(ApiKeys.forId(key), new Range(number(row, "min_version"), number(row, "max_version")));
+            }
         }
         return found;
     }
