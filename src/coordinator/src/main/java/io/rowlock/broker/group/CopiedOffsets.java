@@ -1,5 +1,8 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.coordinator.queue.OperationQueue;
 import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.broker.coordinator.store.group.GroupType;
@@ -10,7 +13,10 @@ import io.rowlock.broker.group.model.GroupException;
 import io.rowlock.broker.group.offsets.OffsetCopyOperation;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedGroup;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /** Implements {@link GroupCoordinator#copyOffsets}. The coordinator checks the group's members, and the store checks its commits. */
@@ -19,7 +25,11 @@ final class CopiedOffsets {
     private CopiedOffsets() {}
 
     static void store(
-            GroupCoordinator coordinator, CopiedGroup group, long readAtMillis, Consumer<ErrorCode> callback) {
+            GroupCoordinator coordinator,
+            MetadataImage image,
+            CopiedGroup group,
+            long readAtMillis,
+            Consumer<ErrorCode> callback) {
         String groupId = group.groupId();
         if (!WriteValidator.isValidGroupId(groupId)) {
             callback.accept(ErrorCode.INVALID_GROUP_ID);
@@ -37,7 +47,7 @@ final class CopiedOffsets {
             callback.accept(ErrorCode.NONE);
             return;
         }
-        OffsetCopy copy = new OffsetCopy(groupId, offsets, readAtMillis);
+        OffsetCopy copy = new OffsetCopy(groupId, offsets, readAtMillis, failbacks(image, offsets));
         coordinator.submit(
                 groupId,
                 Runnable::run,
@@ -46,6 +56,17 @@ final class CopiedOffsets {
                     return new OffsetCopyOperation(slot, deadline, copy, () -> groups.markPersisted(groupId), callback);
                 },
                 callback);
+    }
+
+    private static Map<UUID, Long> failbacks(MetadataImage image, List<OffsetCommit> offsets) {
+        Map<UUID, Long> times = new HashMap<>();
+        for (OffsetCommit offset : offsets) {
+            times.computeIfAbsent(offset.key().topicId(), id -> {
+                TopicInfo topic = image.topic(id);
+                return topic == null ? -1 : LinkedTopic.failbackMillis(topic.configs());
+            });
+        }
+        return times;
     }
 
     private static void check(GroupTable groups, String groupId) {

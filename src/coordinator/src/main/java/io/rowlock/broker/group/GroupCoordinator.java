@@ -90,6 +90,7 @@ public final class GroupCoordinator {
     private final List<GroupShard> shards;
     private final SlotManager slotManager;
     private final int nodeId;
+    private final Supplier<MetadataImage> image;
     private volatile @Nullable CoordinatorCluster cluster;
     private volatile boolean stopping;
 
@@ -108,6 +109,7 @@ public final class GroupCoordinator {
             OperationQueue.Limits limits) {
         List<GroupShard> parts = new ArrayList<>();
         this.nodeId = nodeId;
+        this.image = ports.image();
         slotManager = new SlotManager(store, owners.get(0), ports.clock(), ports.scheduler(), nodeId);
         GroupMemoryQuota memory = new GroupMemoryQuota(settings.memoryBytes(), ports.clock());
         for (int i = 0; i < owners.size(); i++) {
@@ -360,7 +362,8 @@ public final class GroupCoordinator {
      * deleted topics. The stage never fails. It completes with NONE, a coordinator error, or one of these, and then nothing is written:
      *
      * <ul>
-     *   <li>NON_EMPTY_GROUP: the group has members, or has committed locally in one of these topics.
+     *   <li>NON_EMPTY_GROUP: the group has members, or has committed locally in one of these topics. Commits from before a topic's
+     *       failback do not count, and are replaced.
      *   <li>NOT_CONTROLLER: one of the partitions has an offset that was read later. A retry needs a new read.
      *   <li>GROUP_ID_NOT_FOUND: a share group has this id.
      *   <li>INVALID_GROUP_ID: the id is too long.
@@ -368,7 +371,7 @@ public final class GroupCoordinator {
      */
     public CompletionStage<ErrorCode> copyOffsets(LinkOffsetsRequest.CopiedGroup group, long readAtMillis) {
         CompletableFuture<ErrorCode> result = new CompletableFuture<>();
-        CopiedOffsets.store(this, group, readAtMillis, result::complete);
+        CopiedOffsets.store(this, image.get(), group, readAtMillis, result::complete);
         return result;
     }
 

@@ -23,10 +23,10 @@ public final class OffsetCopyRows {
             , given AS MATERIALIZED (
                 SELECT c.*
                 FROM unnest(
-                    ?::integer[], ?::bigint[],
+                    ?::integer[], ?::bigint[], ?::bigint[],
                     ?::smallint[], ?::text[], ?::uuid[], ?::integer[], ?::bigint[], ?::integer[], ?::text[])
                     WITH ORDINALITY AS c (
-                        number, read_at_ms,
+                        number, read_at_ms, failback_ms,
                         slot, group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, place)
                 JOIN owned USING (slot)
             ), live_topic AS MATERIALIZED (
@@ -35,10 +35,11 @@ public final class OffsetCopyRows {
                 FOR KEY SHARE
             ), committed_locally AS MATERIALIZED (
                 SELECT DISTINCT number
-                FROM (SELECT DISTINCT number, group_id, topic_id FROM given JOIN live_topic USING (topic_id)) AS g
+                FROM (SELECT DISTINCT number, group_id, topic_id, failback_ms FROM given JOIN live_topic USING (topic_id)) AS g
                 WHERE EXISTS (
                     SELECT FROM rowlock.committed_offset AS o
                     WHERE o.group_id = g.group_id AND o.topic_id = g.topic_id AND o.copied_at IS DISTINCT FROM o.committed_at
+                        AND o.committed_at >= to_timestamp(g.failback_ms / 1000.0)
                     UNION ALL
                     SELECT FROM rowlock.pending_offset AS p WHERE p.group_id = g.group_id AND p.topic_id = g.topic_id
                     UNION ALL
@@ -49,7 +50,7 @@ public final class OffsetCopyRows {
                 SELECT number
                 FROM given
                 JOIN rowlock.committed_offset AS o USING (group_id, topic_id, partition_index)
-                WHERE o.source_read_at_ms > read_at_ms
+                WHERE o.copied_at = o.committed_at AND o.source_read_at_ms > read_at_ms
             ), accepted AS MATERIALIZED (
                 SELECT * FROM given WHERE number NOT IN (SELECT number FROM rejected)
             ), new_group AS (
@@ -68,11 +69,14 @@ public final class OffsetCopyRows {
                 ORDER BY group_id, topic_id, partition_index, read_at_ms DESC, place DESC
                 ON CONFLICT (group_id, topic_id, partition_index) DO UPDATE
                 SET committed_offset = excluded.committed_offset,
+                    leader_epoch = excluded.leader_epoch,
                     metadata = excluded.metadata,
+                    expires_at = NULL,
                     committed_at = excluded.committed_at,
                     copied_at = excluded.copied_at,
                     source_read_at_ms = excluded.source_read_at_ms
-                WHERE o.copied_at = o.committed_at AND o.source_read_at_ms <= excluded.source_read_at_ms
+                WHERE CASE WHEN o.copied_at = o.committed_at THEN o.source_read_at_ms <= excluded.source_read_at_ms
+                    ELSE o.committed_at < (SELECT to_timestamp(max(failback_ms) / 1000.0) FROM accepted WHERE topic_id = o.topic_id) END
             )
             SELECT slot::integer, NULL::text FROM owned
             UNION ALL
@@ -84,12 +88,16 @@ public final class OffsetCopyRows {
 
     public static OffsetCopy.Result write(Sql sql, Map<Integer, Long> held, List<OffsetCopy> copies) {
         List<Integer> numbers = new ArrayList<>();
+        List<Long> failbacks = new ArrayList<>();
         List<OffsetCommit> offsets = new ArrayList<>();
         for (int number = 0; number < copies.size(); number++) {
             OffsetCopy copy = copies.get(number);
             WriteValidator.checkGroup(held, copy.groupId());
             numbers.addAll(Collections.nCopies(copy.offsets().size(), number));
             offsets.addAll(copy.offsets());
+            copy.offsets()
+                    .forEach(offset ->
+                            failbacks.add(copy.replacesBeforeMillis(offset.key().topicId())));
         }
         Set<Integer> lost = new HashSet<>(held.keySet());
         List<OffsetCopy.Outcome> outcomes =
@@ -107,6 +115,7 @@ public final class OffsetCopyRows {
                 SlotRows.epochs(held),
                 Sql.ints(numbers),
                 Sql.longs(numbers, number -> copies.get(number).readAtMillis()),
+                Sql.longs(failbacks, Long::longValue),
                 OffsetCommitRows.offsetColumns(held, offsets));
         return new OffsetCopy.Result(lost, outcomes);
     }

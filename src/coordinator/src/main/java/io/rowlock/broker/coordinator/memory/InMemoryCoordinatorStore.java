@@ -297,8 +297,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         copy.offsets().forEach(commit -> topics.add(commit.key().topicId()));
         topics.removeIf(topic -> !hasTopic(topic));
         if (stored.values().stream()
-                        .anyMatch(each ->
-                                !each.isCopied() && topics.contains(each.offset().topicId()))
+                        .anyMatch(each -> topics.contains(each.offset().topicId()) && !isReplaceable(each, copy))
                 || transactions
                         .pendingOf(copy.groupId())
                         .anyMatch(pending -> topics.contains(pending.key().topicId()))) {
@@ -313,6 +312,12 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
                 .forEach(commit -> storeOffset(
                         commit.key(), StoredOffset.copied(commit, clock.monotonicNanos(), copy.readAtMillis())));
         return OffsetCopy.Outcome.STORED;
+    }
+
+    private boolean isReplaceable(StoredOffset stored, OffsetCopy copy) {
+        long failback = copy.replacesBeforeMillis(stored.offset().topicId());
+        Duration age = Duration.ofNanos(clock.monotonicNanos() - stored.committedAtNanos());
+        return stored.isCopied() || (failback >= 0 && clock.wallMillis() - age.toMillis() < failback);
     }
 
     void createIfAbsent(String groupId) {

@@ -8,5 +8,6 @@ public interface GroupStoreContract
         extends SlotContract,
                 GroupStateContract,
                 CommittedOffsetContract,
+                CopiedOffsetContract,
                 GroupExpiryContract,
                 PendingOffsetExpiryContract {}

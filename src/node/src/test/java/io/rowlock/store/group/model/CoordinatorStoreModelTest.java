@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @BothTiers
 class CoordinatorStoreModelTest {
 
-    private static final int STEPS = 200;
+    private static final int STEPS = 220;
     private static final int DEFAULT_HISTORIES = 4;
 
     /** The minimum count of each event in {@link #DEFAULT_HISTORIES} histories. A longer run needs proportionally more. */
@@ -44,6 +44,9 @@ class CoordinatorStoreModelTest {
             Map.entry("commit found after a restore", 1),
             Map.entry("commit of a single offset", 5),
             Map.entry("commit to a missing topic", 5),
+            Map.entry("copy COMMITTED_LOCALLY", 10),
+            Map.entry("copy STALE", 1),
+            Map.entry("copy STORED", 10),
             Map.entry("decision met another producer's offset", 7),
             Map.entry("expiry met a committed and a pending offset", 20),
             Map.entry("group deleted with pending offsets", 2),

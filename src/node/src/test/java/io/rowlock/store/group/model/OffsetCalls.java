@@ -3,6 +3,7 @@ package io.rowlock.store.group.model;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -50,6 +51,20 @@ final class OffsetCalls {
                     stores.countIf(!result.missingTopics().isEmpty(), "commit to a missing topic");
                     stores.countIf(held.size() == 1 && commits.size() == 1, "commit of a single offset");
                 });
+    }
+
+    /** Copies for different groups, because a store may order those of one group as it likes. */
+    void copy() {
+        List<OffsetCopy> copies = choices.distinct(2, choices::id).stream()
+                .map(id -> new OffsetCopy(id, choices.some(2, () -> nextCommit(id, null)), choices.below(3), Map.of()))
+                .toList();
+        Map<Integer, Long> held =
+                slots.held(copies.stream().map(OffsetCopy::groupId).toList());
+        stores.write("copyOffsets " + copies + " holding " + held, store -> {
+                    OffsetCopy.Result result = Wait.result(store.groups().copyOffsets(store.epochs(held), copies));
+                    return result.lostSlots().isEmpty() ? result : new OffsetCopy.Result(result.lostSlots(), List.of());
+                })
+                .ifPresent(result -> result.outcomes().forEach(outcome -> stores.count("copy " + outcome)));
     }
 
     void fetch() {

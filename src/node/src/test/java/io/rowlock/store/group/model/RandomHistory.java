@@ -34,6 +34,7 @@ final class RandomHistory {
         add(3, groups::delete);
         add(2, groups::load);
         add(20, offsets::commit);
+        add(20, offsets::copy);
         add(4, offsets::fetch);
         add(4, offsets::delete);
         add(20, offsets::expire);

@@ -2,15 +2,19 @@ package io.rowlock.broker.coordinator.store.group;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * The offsets of one group that a link has read from its source.
  *
  * @param offsets all belong to that group; at least one
  * @param readAtMillis when the link read them
+ * @param failbackMillis by topic id, when a reverse link took over an existing topic. Earlier commits in it do not count as local
  */
-public record OffsetCopy(String groupId, List<OffsetCommit> offsets, long readAtMillis) {
+public record OffsetCopy(
+        String groupId, List<OffsetCommit> offsets, long readAtMillis, Map<UUID, Long> failbackMillis) {
 
     /** A link refreshes its offsets every hour, so they are retained this long even if the broker's setting is shorter. */
     public static final Duration RETENTION_MIN = Duration.ofHours(2);
@@ -26,4 +30,9 @@ public record OffsetCopy(String groupId, List<OffsetCommit> offsets, long readAt
 
     /** @param outcomes one for each copy, in order. Those of lost slots have no meaning */
     public record Result(Set<Integer> lostSlots, List<Outcome> outcomes) {}
+
+    /** The time before which the copy may replace local commits in a topic, or -1. */
+    public long replacesBeforeMillis(UUID topicId) {
+        return failbackMillis.getOrDefault(topicId, -1L);
+    }
 }
