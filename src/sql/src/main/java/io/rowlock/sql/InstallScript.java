@@ -24,7 +24,8 @@ public final class InstallScript {
             "outbox-2",
             "position-rules-2",
             "outbox-3",
-            "outbox-4");
+            "outbox-4",
+            "position-2");
 
     /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
     private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;

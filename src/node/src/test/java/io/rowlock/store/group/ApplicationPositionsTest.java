@@ -12,6 +12,8 @@ import io.rowlock.store.metadata.TestDatabase;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.UUID;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,8 @@ import org.postgresql.ds.PGSimpleDataSource;
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 class ApplicationPositionsTest extends ConsumeContract {
+
+    private static final UUID PROMOTED = new UUID(8, 8);
 
     private final AgroalDataSource cluster;
     private final PGSimpleDataSource application = new PGSimpleDataSource();
@@ -44,7 +48,7 @@ class ApplicationPositionsTest extends ConsumeContract {
         }
         try (Connection connection = connect()) {
             InstallScript.install(connection);
-            query(connection, "DELETE FROM rowlock.consumer_position");
+            query(connection, "DELETE FROM rowlock.consumer_position; DELETE FROM rowlock.position_move");
         }
     }
 
@@ -66,5 +70,44 @@ class ApplicationPositionsTest extends ConsumeContract {
         assertThat(query("SELECT rowlock.reset_position('g', 't', 0, 2)")).isEqualTo("t");
         assertThatThrownBy(() -> consume("6, 6")).hasMessageStartingWith("RL001");
         assertThat(consume("2, 2, gen_random_uuid()")).isTrue();
+    }
+
+    private String move(String boundaries) {
+        return query("SELECT string_agg(concat_ws(' ', group_id, partition, old_offset, next_offset), ', ')"
+                + " FROM rowlock.move_positions('t', '" + PROMOTED + "', " + boundaries + ")");
+    }
+
+    @Test
+    void aMoveReplacesTheTopicIdAndLowersPositionsToTheBoundary() {
+        assertThat(consume("19, NULL, '" + TOPIC + "', 7")).isTrue();
+        query("SELECT rowlock.consume('g', 't', 1, 2, leader_epoch => 7), rowlock.consume('g', 'other', 0, 19)");
+        assertThatThrownBy(() -> consume("11, 10, '" + PROMOTED + "', 0")).hasMessageStartingWith("RL002");
+
+        assertThat(move("'{10,10}'")).isEqualTo("g 0 20 10, g 1 3 3");
+        assertThat(query("SELECT next_offset FROM rowlock.v_positions WHERE topic = 'other'"))
+                .isEqualTo("20");
+        assertThat(query("SELECT rowlock.consume('g', 't', 1, 3, 3, leader_epoch => 0)"))
+                .isEqualTo("t");
+        assertThat(consume("9, NULL, '" + PROMOTED + "', 9")).isFalse();
+        assertThat(consume("11, 10, '" + PROMOTED + "', 0")).isTrue();
+        assertThatThrownBy(() -> consume("20, NULL, '" + TOPIC + "', 7")).hasMessageStartingWith("RL002");
+    }
+
+    @Test
+    void aRepeatedMoveLeavesLaterPositionsAlone() {
+        assertThat(consume("19")).isTrue();
+        assertThat(move("'{10}'")).isEqualTo("g 0 20 10");
+        query("SELECT rowlock.reset_position('g', 't', 0, 30)");
+        assertThat(move("'{10}'")).isEqualTo("null");
+        assertThat(query("SELECT next_offset FROM rowlock.v_positions")).isEqualTo("30");
+    }
+
+    @Test
+    void aMoveNeedsABoundaryForEachPosition() {
+        query("SELECT rowlock.consume('g', 't', 1, 2)");
+        for (String boundaries : List.of("NULL", "'{}'", "'{1,NULL}'", "'{1,-1}'", "'{{1},{2}}'", "'[0:1]={1,2}'", "'{5}'")) {
+            assertThatThrownBy(() -> move(boundaries)).as(boundaries).hasMessageStartingWith("22023");
+        }
+        assertThat(move("'{5,0}'")).isEqualTo("g 1 3 0");
     }
 }
