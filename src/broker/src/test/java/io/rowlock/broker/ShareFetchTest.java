@@ -13,11 +13,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
 import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.share.deadletter.DeadLetterWriter;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
@@ -28,6 +32,7 @@ import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
+import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -370,6 +375,27 @@ class ShareFetchTest {
                             "__dlq.errors.message=Offset rejected by client.");
             assertThat(letter.next()).isFalse();
         }
+    }
+
+    @Test
+    void aDeadLetterWaitsWhileItsTopicIsSealed() throws Exception {
+        String name = "dlq." + topic.name();
+        Map<String, String> configs = Map.of("errors.deadletterqueue.group.enable", "true");
+        Wait.result(cluster.store.createTopics(List.of(
+                new NewTopic(new UUID(8, 8), name, false, List.of(List.of(2)), LinkedTopic.withSeal(configs, true)))));
+        configure(Map.of("errors.deadletterqueue.topic.name", name));
+        append(1);
+        ShareMember member = member();
+        member.fetch();
+        try (LoggedWarnings warnings = new LoggedWarnings(DeadLetterWriter.class.getName())) {
+            member.acknowledge(0, 0, REJECT);
+            Wait.until("the write fails", () -> warnings.messages().toString().contains("rowlock link unseal"));
+        }
+        assertThat(stored().startOffset()).isZero();
+
+        Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.Topic(name), (current, overrides) -> new ConfigChange.Decision.Replace(configs)))));
+        Wait.until("the record is archived", () -> stored().startOffset() == 1);
     }
 
     private static String text(@Nullable ByteBuf bytes) {

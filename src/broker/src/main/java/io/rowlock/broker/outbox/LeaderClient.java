@@ -59,6 +59,12 @@ final class LeaderClient {
                         null,
                         true,
                         environment.clock().monotonicNanos());
+            } else if (LinkedTopics.mustWait(image, relayPartition)) {
+                relayPartition.onResult(
+                        ErrorCode.POLICY_VIOLATION,
+                        null,
+                        true,
+                        environment.clock().monotonicNanos());
             } else {
                 byLeader.computeIfAbsent(partition.leader(), any -> new ArrayList<>())
                         .add(relayPartition);
@@ -70,19 +76,20 @@ final class LeaderClient {
                 for (int bytes = 0; to < led.size() && bytes < REQUEST_BYTES_MAX; to++) {
                     bytes += led.get(to).bytes().length;
                 }
-                requests.add(request(leader, led.subList(from, to), wait).toCompletableFuture());
+                requests.add(request(leader, led.subList(from, to), wait, image).toCompletableFuture());
             }
         });
         return CompletableFuture.allOf(requests.toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletionStage<?> request(int leader, List<RelayPartition> relayPartitions, Duration wait) {
+    private CompletionStage<?> request(
+            int leader, List<RelayPartition> relayPartitions, Duration wait, MetadataImage image) {
         long sent = environment.clock().monotonicNanos();
         relayPartitions.forEach(relayPartition -> relayPartition.onRequest(wait, sent));
         OutboxAppendRequest request = new OutboxAppendRequest()
                 .setWaitMs((int) wait.toMillis())
                 .setPartitions(
-                        relayPartitions.stream().map(LeaderClient::describe).toList());
+                        relayPartitions.stream().map(each -> describe(each, image)).toList());
         return environment
                 .peers()
                 .send(leader, ApiKey.OUTBOX_APPEND, request, OutboxAppendResponse.class, REQUEST_TIMEOUT)
@@ -112,16 +119,16 @@ final class LeaderClient {
                         thread);
     }
 
-    private static OutboxPartition describe(RelayPartition relayPartition) {
+    private static OutboxPartition describe(RelayPartition relayPartition, MetadataImage image) {
         OutboxPartition partition = new OutboxPartition()
                 .setTopicId(relayPartition.id.topicId())
                 .setIndex(relayPartition.id.index())
                 .setBatch(relayPartition.bytes());
         StoredBatch batch = relayPartition.batch();
-        return batch == null
-                ? partition
-                : partition
-                        .setLeaderEpoch(batch.position().leaderEpoch())
-                        .setHighWatermark(batch.position().highWatermark());
+        if (batch == null) {
+            return partition;
+        }
+        LogPosition position = LinkedTopics.searchStart(batch, image);
+        return partition.setLeaderEpoch(position.leaderEpoch()).setHighWatermark(position.highWatermark());
     }
 }

@@ -99,17 +99,19 @@ final class RelaySession {
                             return environment
                                     .refresh()
                                     .get()
-                                    .thenRunAsync(
-                                            () -> {
-                                                work.lanes()
-                                                        .forEach(id -> relayPartitions
-                                                                .get(id)
-                                                                .setHasHeldRows(true));
-                                                work.batches().forEach(this::resume);
-                                            },
-                                            thread);
+                                    .thenComposeAsync(any -> resume(work), thread);
                         },
                         thread);
+    }
+
+    private CompletionStage<Void> resume(OutboxSource.Unfinished work) {
+        OutboxChanges moves = new OutboxChanges();
+        List<StoredBatch> batches =
+                LinkedTopics.adopt(work.batches(), environment.image().get(), moves);
+        return write(moves).thenRun(() -> {
+            work.lanes().forEach(id -> relayPartitions.get(id).setHasHeldRows(true));
+            batches.forEach(this::resume);
+        });
     }
 
     /** Checks a stored batch again, because the source's owner can write anything to its tables. */

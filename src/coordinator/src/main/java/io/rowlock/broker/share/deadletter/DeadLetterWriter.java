@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.group.GroupSettings;
@@ -136,6 +137,10 @@ public final class DeadLetterWriter {
         String enable = TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name();
         if (!Boolean.parseBoolean(topic.configs().get(enable))) {
             return failed("it needs the setting " + enable + "=true");
+        }
+        if (LinkedTopic.isLinked(topic.configs()) || LinkedTopic.isSealed(topic.configs())) {
+            return failed("it is read-only until you run rowlock link "
+                    + (LinkedTopic.isLinked(topic.configs()) ? "promote" : "unseal"));
         }
         int index = job.source().key().index() % topic.partitions().size();
         int leader = topic.partitions().get(index).leader();
