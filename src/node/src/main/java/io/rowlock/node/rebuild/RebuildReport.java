@@ -2,6 +2,8 @@ package io.rowlock.node.rebuild;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ final class RebuildReport {
         out.println("Directories of nodes: "
                 + join(directories.all().stream().map(Inventory::nodeId).toList()));
         section("Topics:", topics());
+        section("Links:", links());
         section("Dynamic broker settings:", brokerSettings());
         section(
                 "Deleted or skipped topics, whose directories stay on disk:",
@@ -63,12 +66,25 @@ final class RebuildReport {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < topics.size(); i++) {
             TopicInfo topic = topics.get(i);
+            Map<String, String> settings = LinkedTopic.settingsOf(topic.configs());
             lines.add(topic.name() + ": id " + plan.restored().get(i).idText() + ", partitions "
                     + topic.partitions().size() + ", replication factor "
                     + topic.partitions().get(0).replicas().size()
-                    + (topic.configs().isEmpty() ? "" : ", " + settings(topic.configs())));
+                    + (settings.isEmpty() ? "" : ", " + settings(settings)) + linkState(topic));
         }
         return lines;
+    }
+
+    private static String linkState(TopicInfo topic) {
+        LinkedTopic link = LinkedTopic.of(topic.configs());
+        return (link == null ? "" : ", link " + link.link() + " (" + link.state().label() + ")")
+                + (LinkedTopic.isSealed(topic.configs()) ? ", sealed" : "");
+    }
+
+    private List<String> links() {
+        return LinkDefinition.in(directories.snapshot()).values().stream()
+                .map(link -> link.name() + ": " + link.mode().label() + ", source cluster " + link.sourceClusterId())
+                .toList();
     }
 
     private List<String> brokerSettings() {
@@ -103,8 +119,9 @@ final class RebuildReport {
                 lines.add(topic.name() + ": its settings, and partitions or replicas without a directory. It retains"
                         + " all records until you configure it.");
             } else if (!current) {
+                Map<String, String> known = LinkedTopic.settingsOf(stored.configs());
                 lines.add(topic.name() + ": its latest settings. It retains all records until you configure it. Last"
-                        + " known: " + (stored.configs().isEmpty() ? "none" : settings(stored.configs())) + ".");
+                        + " known: " + (known.isEmpty() ? "none" : settings(known)) + ".");
             }
             for (PartitionInfo partition : topics.get(i).partitions()) {
                 if (!topic.hasDirectory(partition.index()) && Collections.disjoint(partition.replicas(), awaited)) {

@@ -13,9 +13,12 @@ import static io.rowlock.node.rebuild.Samples.without;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.check.LogFormats;
 import io.rowlock.node.rebuild.Inventory.Replica;
@@ -42,6 +45,24 @@ class RebuildPlanTest {
         StringWriter text = new StringWriter();
         new Rebuild(List.of(inventories), options, new PrintWriter(text, true)).preview();
         return text.toString();
+    }
+
+    @Test
+    void aLinkIsRestoredAndReportedWithoutItsCredentials() {
+        Map<String, String> configs = LinkedTopic.copying("dr", OTHER, OTHER).addTo(COMPACT);
+        MetadataEntries entries = MetadataEntries.of(Map.of(
+                "link", Map.of(List.of("dr"), List.of("paused", "primary", "sasl.jaas.config", "the-password"))));
+        MetadataImage snapshot = MetadataSnapshot.decode(MetadataSnapshot.encode(MetadataSnapshot.image(
+                CLUSTER, 10, List.of(topic(ORDERS, "orders", configs, List.of(List.of(1)))), Samples.OVERRIDES, entries)));
+        for (boolean current : List.of(true, false)) {
+            Inventory node = node(1, mark(11), snapshot, current, orders(0));
+            MetadataImage image = plan(DEFAULTS, node).image(CLUSTER);
+            assertThat(LinkDefinition.in(image)).isEqualTo(LinkDefinition.in(snapshot));
+            assertThat(image.topics()).map(topic -> LinkedTopic.of(topic.configs())).containsExactly(LinkedTopic.of(configs));
+            assertThat(dryRun(DEFAULTS, node))
+                    .contains("segment.ms=60000, link dr (copying)", "dr: paused, source cluster primary")
+                    .doesNotContain("rowlock.link", "the-password");
+        }
     }
 
     @Test
