@@ -171,3 +171,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Outbox {{ $labels.source }} has {{ $value }} parked rows"
+      - alert: RowlockLinkFallsBehind
+        expr: max by (link) (rowlock_link_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} is {{ $value | humanizeDuration }} behind its source"
+      - alert: RowlockLinkHasProblems
+        expr: max by (link) (rowlock_link_problems) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Link {{ $labels.link }} has {{ $value }} problems, which rowlock link status lists"

@@ -229,6 +229,22 @@ spec:
       for: 1m
       labels:
         severity: warning
+    - alert: RowlockLinkFallsBehind
+      annotations:
+        summary: Link {{ $labels.link }} is {{ $value | humanizeDuration }} behind its
+          source
+      expr: max by (link) (rowlock_link_lag_seconds) > 60
+      for: 5m
+      labels:
+        severity: warning
+    - alert: RowlockLinkHasProblems
+      annotations:
+        summary: Link {{ $labels.link }} has {{ $value }} problems, which rowlock link
+          status lists
+      expr: max by (link) (rowlock_link_problems) > 0
+      for: 5m
+      labels:
+        severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

@@ -7,6 +7,7 @@ import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
@@ -101,9 +102,13 @@ public final class Links {
         return alter(session, request(LinkOperation.CHECK, name, changes), "check the link");
     }
 
-    /** @param changes a null value removes the setting */
-    public static void update(AdminSession session, String name, Map<String, @Nullable String> changes) {
-        alter(session, request(LinkOperation.UPDATE, name, changes), "change the link " + name);
+    /**
+     * Returns what cannot be carried over.
+     *
+     * @param changes a null value removes the setting
+     */
+    public static List<LinkFinding> update(AdminSession session, String name, Map<String, @Nullable String> changes) {
+        return alter(session, request(LinkOperation.UPDATE, name, changes), "change the link " + name).findings();
     }
 
     public static void pause(AdminSession session, String name) {
@@ -118,13 +123,15 @@ public final class Links {
         alter(session, request(LinkOperation.DELETE, name), "delete the link " + name);
     }
 
-    /** Stops the writes to topics, so that another cluster can promote its copies. */
+    /** Stops the writes to topics, so that another cluster can promote its copies. Returns once all leaders reject them. */
     public static void seal(AdminSession session, List<String> topics) {
-        alter(session, request(LinkOperation.SEAL, "").setTopics(topics), "seal the topics");
+        AlterLinkRequest request = request(LinkOperation.SEAL, "").setTopics(topics);
+        repeat(session, request, "seal the topics", session.timeout(), reasons -> {});
     }
 
     public static void unseal(AdminSession session, List<String> topics) {
-        alter(session, request(LinkOperation.UNSEAL, "").setTopics(topics), "unseal the topics");
+        AlterLinkRequest request = request(LinkOperation.UNSEAL, "").setTopics(topics);
+        repeat(session, request, "unseal the topics", session.timeout(), reasons -> {});
     }
 
     /**
@@ -132,12 +139,13 @@ public final class Links {
      *
      * @param topics empty for the whole link
      * @param progress receives what each unfinished attempt waits for
+     * @return what needs attention, although it did not hold the promotion back
      * @throws CommandException with {@link Reason#UNAVAILABLE} if the promotion has not ended within {@code limit}
      */
-    public static void promote(
+    public static List<LinkFinding> promote(
             AdminSession session, String name, List<String> topics, Duration limit, Consumer<List<String>> progress) {
         AlterLinkRequest request = request(LinkOperation.PROMOTE, name).setTopics(topics);
-        repeat(session, request, "promote the link " + name, limit, progress);
+        return repeat(session, request, "promote the link " + name, limit, progress);
     }
 
     /** Like {@link #promote}, but without the source. Records that were not copied yet are lost. */
@@ -147,17 +155,21 @@ public final class Links {
         repeat(session, request, "fail over the link " + name, limit, progress);
     }
 
-    private static void repeat(
+    /** Returns the latest findings. Only the attempt that verifies a promotion has them, and it need not be the last. */
+    private static List<LinkFinding> repeat(
             AdminSession session,
             AlterLinkRequest request,
             String action,
             Duration limit,
             Consumer<List<String>> progress) {
         long start = System.nanoTime();
+        List<LinkFinding> findings = List.of();
         while (true) {
-            List<String> waitingFor = alter(session, request, action).waitingFor();
+            AlterLinkResponse response = alter(session, request, action);
+            findings = response.findings().isEmpty() ? findings : response.findings();
+            List<String> waitingFor = response.waitingFor();
             if (waitingFor.isEmpty()) {
-                return;
+                return findings;
             }
             progress.accept(waitingFor);
             if (System.nanoTime() - start >= limit.toNanos()) {

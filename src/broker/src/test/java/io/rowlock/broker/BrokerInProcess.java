@@ -35,6 +35,7 @@ import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
+import io.rowlock.broker.link.spi.LinkPorts;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -240,6 +241,7 @@ public final class BrokerInProcess implements AutoCloseable {
         metadata.start();
         Wait.result(broker.awaitServed(membership.registered().version()));
         Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
+        broker.startLinks(LinkPorts.plaintext(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "rowlock-link")));
         listener = broker.listener(vertx, new ListenerAddress("client", "127.0.0.1", port, security));
         clientReservation.close();
         Wait.result(listener.start());

@@ -34,13 +34,10 @@ public final class LinkCommand extends ClientCommand {
         super(terminal);
     }
 
+    /** The node's messages about links already say what to do. */
     @Override
     protected String advice(ErrorCode error) {
-        return switch (error) {
-            case RESOURCE_NOT_FOUND -> " See rowlock link list.";
-            case DUPLICATE_RESOURCE -> " See rowlock link alter.";
-            default -> super.advice(error);
-        };
+        return "";
     }
 
     @Command(description = "Start to copy topics, group offsets, topic settings, ACLs and schemas from a source.")
@@ -55,10 +52,7 @@ public final class LinkCommand extends ClientCommand {
                             "Created the link " + name + " for "
                                     + Output.count(created.topics().size(), "topic")
                                     + ". See rowlock link status " + name + ".");
-            for (LinkFinding finding : created.findings()) {
-                terminal.note(
-                        (finding.blocking() ? "Not copied: " : "Note: ") + finding.subject() + ": " + finding.message());
-            }
+            note(created.findings());
         });
     }
 
@@ -129,7 +123,7 @@ public final class LinkCommand extends ClientCommand {
             if (changes.isEmpty() && resets == null) {
                 throw CommandException.usage("There is nothing to change: pass an option such as --throttle.");
             }
-            Links.update(session, name, changes);
+            note(Links.update(session, name, changes));
             done(name, "Changed the link " + name + ".");
         });
     }
@@ -160,7 +154,7 @@ public final class LinkCommand extends ClientCommand {
             Duration limit = promotion.limit();
             promotion.confirm(
                     Links.describe(session, name), terminal, "Stop copying for good, and make the topics writable?");
-            Links.promote(session, name, promotion.topics, limit, new WaitingNotes(terminal));
+            note(Links.promote(session, name, promotion.topics, limit, new WaitingNotes(terminal)));
             DescribedLink link = Links.describe(session, name);
             List<DescribedTopic> topics = promotion.selectedIn(link);
             output().done(
@@ -222,6 +216,12 @@ public final class LinkCommand extends ClientCommand {
             Links.unseal(session, topics);
             done(topics, "Unsealed");
         });
+    }
+
+    private void note(List<LinkFinding> findings) {
+        for (LinkFinding finding : findings) {
+            terminal.note((finding.blocking() ? "Problem: " : "Note: ") + finding.subject() + ": " + finding.message());
+        }
     }
 
     private void done(String link, String sentence) {

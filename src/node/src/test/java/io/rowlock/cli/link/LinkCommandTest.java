@@ -85,7 +85,7 @@ class LinkCommandTest extends OnOneNode {
         assertThat(run("consume orders --exit --format %o=%s,")).isEqualTo("0=a,1=b,2=c,4=d,");
         assertThat(status("orders").json().getString("state")).isEqualTo("promoted");
         run("link delete orders --yes");
-        assertThat(fail(1, "link status orders")).endsWith("See rowlock link list.\n");
+        assertThat(fail(1, "link status orders")).contains("rowlock link list").doesNotContain("user list");
         atSource().run("link unseal orders");
         atSource().input("e\n").run("produce orders");
     }
@@ -129,7 +129,7 @@ class LinkCommandTest extends OnOneNode {
         assertThat(status("stock").column("settings", "setting")).containsExactly("bootstrap.servers", "topics");
         assertThat(fail(2, "link alter stock")).contains("nothing to change");
         assertThat(fail(2, "link alter stock --reset topic")).contains("--reset is 'topic'");
-        assertThat(fail(1, "link create stock -t other --source " + address())).endsWith("See rowlock link alter.\n");
+        assertThat(fail(1, "link create stock -t other --source " + address())).contains("rowlock link alter");
 
         run("link pause stock");
         assertThat(status("stock").json().getString("state")).isEqualTo("paused");
@@ -152,7 +152,7 @@ class LinkCommandTest extends OnOneNode {
         assertThat(check.err()).contains("1 blocking finding.");
 
         assertThat(command().run("link create taken -t taken --source " + address()).err())
-                .contains("Not copied: topic taken: ");
+                .contains("Problem: topic taken: ");
         Wait.await("the problem is listed")
                 .untilAsserted(() -> assertThat(run("link status taken")).containsPattern("PROBLEM\ntopic taken "));
     }
