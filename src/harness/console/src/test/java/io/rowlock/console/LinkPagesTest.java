@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.Wait;
+import io.rowlock.testkit.wait.Wait;
 import io.rowlock.testkit.tier.LongTier;
 import java.util.Map;
 import java.util.stream.Stream;

@@ -12,7 +12,7 @@ import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.AlterLinkResponse;
-import io.rowlock.testkit.Wait;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

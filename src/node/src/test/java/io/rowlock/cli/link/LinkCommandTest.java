@@ -7,7 +7,7 @@ import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.cli.OnOneNode;
 import io.rowlock.testkit.port.FreePorts;
-import io.rowlock.testkit.Wait;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
