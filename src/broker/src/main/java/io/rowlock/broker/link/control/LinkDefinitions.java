@@ -1,5 +1,6 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import java.util.stream.Collectors;
@@ -152,7 +153,10 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
             throw LinkException.invalid("the link " + name + " still copies " + String.join(", ", linked)
                     + ". Promote it or fail it over first, or pause it and delete its topics");
         }
-        return node.updateEntries(entries -> entries.update(LinkDefinition.STORED, Map.of(), Set.of(List.of(name))));
+        return node.updateEntries(entries -> {
+            entries.update(LinkDefinition.STORED, Map.of(), Set.of(List.of(name)));
+            new CopiedAcls(name).release(entries);
+        });
     }
 
     private CompletionStage<Void> change(Function<EntryEditor, Optional<LinkException>> rule) {
