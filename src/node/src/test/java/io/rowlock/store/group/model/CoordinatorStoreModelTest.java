@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 @BothTiers
 class CoordinatorStoreModelTest {
 
-    private static final int STEPS = 220;
+    private static final int STEPS = 200;
     private static final int DEFAULT_HISTORIES = 4;
 
     /** The minimum count of each event in {@link #DEFAULT_HISTORIES} histories. A longer run needs proportionally more. */

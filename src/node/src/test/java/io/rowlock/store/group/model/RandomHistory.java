@@ -7,9 +7,12 @@ import java.util.List;
 /** A sequence of random calls to a {@link StorePair}. The seed determines it. */
 final class RandomHistory {
 
+    private static final int COPY_STEPS = 40;
+
     private final Choices choices;
     private final ClusterCalls cluster;
     private final SlotCalls slots;
+    private final Runnable copy;
 
     /** Has each kind of call as often as its weight. */
     private final List<Runnable> calls = new ArrayList<>();
@@ -34,7 +37,6 @@ final class RandomHistory {
         add(3, groups::delete);
         add(2, groups::load);
         add(20, offsets::commit);
-        add(20, offsets::copy);
         add(4, offsets::fetch);
         add(4, offsets::delete);
         add(20, offsets::expire);
@@ -47,20 +49,22 @@ final class RandomHistory {
         add(6, shares::takeOver);
         add(8, shares::write);
         add(2, shares::read);
+        copy = offsets::copy;
     }
 
     private void add(int weight, Runnable call) {
         calls.addAll(Collections.nCopies(weight, call));
     }
 
+    /** Further steps follow that are mostly copies of offsets. Among the other calls, two copies would rarely meet. */
     void run(int steps) {
         cluster.start();
         slots.takeAll();
-        for (int step = 0; step < steps; step++) {
+        for (int step = 0; step < steps + COPY_STEPS; step++) {
             if (slots.anyLost() && choices.oneIn(3)) {
                 slots.takeAll();
             }
-            choices.any(calls).run();
+            (step < steps || choices.oneIn(3) ? choices.any(calls) : copy).run();
         }
     }
 }
