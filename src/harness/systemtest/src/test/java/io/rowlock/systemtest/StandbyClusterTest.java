@@ -102,7 +102,7 @@ class StandbyClusterTest {
         assertThat(committed(standby)).containsEntry(FIRST, 15L);
         assertThatThrownBy(() -> write(primary)).hasCauseInstanceOf(PolicyViolationException.class);
         assertThat(write(standby)).as("the first offset after the boundary").isEqualTo(2 * RECORDS + 1);
-        awaitPromoted();
+        awaitState("promoted");
     }
 
     /** The node is down during the restore, so only its files can show that the topic was promoted. */
@@ -112,13 +112,13 @@ class StandbyClusterTest {
         ServerProcess.deleteTree(database(standby));
         ServerProcess.copyTree(backup, database(standby));
         standby.start();
-        awaitPromoted();
+        awaitState("failed-over");
         assertThat(records(standby)).isEqualTo(before);
         assertThat(write(standby)).isEqualTo(3 * RECORDS + 1);
     }
 
-    private void awaitPromoted() {
-        awaitRows(standby, "SELECT (state, boundaries) FROM rowlock.v_link_topics", "(promoted,\"{20,20}\")");
+    private void awaitState(String state) {
+        awaitRows(standby, "SELECT (state, boundaries) FROM rowlock.v_link_topics", "(" + state + ",\"{20,20}\")");
     }
 
     private void switchBack() throws IOException, SQLException {
