@@ -1,0 +1,293 @@
+package io.rowlock.broker.link.acl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.message.ApiVersionsResponse;
+import java.util.ArrayList;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import io.rowlock.broker.security.acl.CopiedAcls;
+import io.rowlock.protocol.message.DescribeAclsResponse;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse;
+import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse;
+import java.time.Duration;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.List;
+import io.rowlock.protocol.message.ListGroupsResponse;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.protocol.message.MetadataResponse;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
+import java.util.Set;
+import io.rowlock.broker.link.source.SourceCluster;
+import java.util.stream.Stream;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
+import org.junit.jupiter.api.Test;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.UUID;
+import io.rowlock.testkit.wait.Wait;
+import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.link.spi.MetadataCopier.Scope;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
+import io.rowlock.protocol.message.DescribeAclsResponse.AclDescription;
+import io.rowlock.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntityData;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntryData;
+import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
+import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
+
+class AclCopierTest {
+
+    private static final Acl READ = acl("ALLOW READ TOPIC LITERAL orders User:a");
+    private static final Acl DENY = acl("DENY READ TOPIC LITERAL orders User:b");
+
+    private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
+    private final List<TopicInfo> localTopics = new ArrayList<>();
+    private final AclCopier copier = new AclCopier(store, this::image);
+    private final LinkDefinition link = link("one");
+    private DescribeAclsResponse described = new DescribeAclsResponse();
+
+    @BeforeEach
+    void enableAcls() {
+        update(entries -> {
+            entries.update(FeatureLevels.FINALIZED, Map.of(List.of(Feature.SECURITY.featureName()), List.of("1")), Set.of());
+            AuthorizationMode.declare(entries, 1, true);
+        });
+    }
+
+    @Test
+    void copiesTheAclsThatApplyAndReportsTheOthers() {
+        List<Acl> copied = acls(
+                "ALLOW READ TOPIC LITERAL * User:a",
+                "ALLOW WRITE TOPIC PREFIXED ord User:a",
+                "DENY READ TOPIC PREFIXED secret User:a",
+                "DENY WRITE TOPIC LITERAL orders User:b",
+                "ALLOW READ GROUP PREFIXED bill User:a",
+                "ALLOW WRITE TRANSACTIONAL_ID LITERAL checkout User:a");
+        List<Acl> ignored = acls(
+                "ALLOW READ TOPIC LITERAL other User:a",
+                "DENY READ TOPIC LITERAL other Group:interns",
+                "ALLOW READ TOPIC PREFIXED oth User:a",
+                "ALLOW READ GROUP PREFIXED audit User:a");
+        List<Acl> reported = acls(
+                "ALLOW ALTER CLUSTER LITERAL kafka-cluster User:a",
+                "DENY WRITE TOPIC LITERAL orders User:*",
+                "ALLOW READ TOPIC LITERAL orders Group:staff");
+        sourceHas(Stream.of(copied, ignored, reported).flatMap(List::stream).toArray(Acl[]::new));
+
+        List<LinkFinding> findings = Wait.result(copier.check(scope(link)));
+        assertThat(stored()).isEmpty();
+        copy(link);
+
+        assertThat(stored()).containsExactlyInAnyOrderElementsOf(copied);
+        assertThat(findings).noneMatch(LinkFinding::blocking).extracting(LinkFinding::subject)
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                        reported.stream().map(acl -> "ACL " + acl), Stream.of("users", "quotas")).toList());
+        assertThat(findings.toString()).contains("create: alice", "user bob");
+    }
+
+    @Test
+    void replacesTheSetInOneVersionAndWritesNothingWithoutAChange() {
+        sourceHas(READ);
+        copy(link);
+        long version = image().version();
+        copy(link);
+        assertThat(image().version()).isEqualTo(version);
+
+        sourceHas(DENY);
+        copy(link);
+        assertThat(stored()).containsExactly(DENY);
+        assertThat(image().version()).isEqualTo(version + 1);
+    }
+
+    @Test
+    void keepsLocalAclsAndThoseOfAnotherLink() {
+        Acl later = acl("ALLOW WRITE TOPIC LITERAL orders User:a");
+        LinkDefinition other = link("two");
+        update(entries -> AclRules.create(entries, List.of(READ)));
+        sourceHas(READ, DENY, later);
+        copy(link);
+        copy(other);
+        update(entries -> AclRules.create(entries, List.of(later)));
+
+        sourceHas();
+        copy(link);
+        assertThat(stored()).containsExactlyInAnyOrder(READ, DENY, later);
+        copy(other);
+        assertThat(stored()).containsExactlyInAnyOrder(READ, later);
+    }
+
+    @Test
+    void aLaterLinkWithTheSameNameKeepsReleasedAcls() {
+        sourceHas(READ);
+        copy(link);
+        update(new CopiedAcls(link.name())::release);
+        sourceHas();
+        copy(link);
+        assertThat(stored()).containsExactly(READ);
+    }
+
+    @Test
+    void aDenyThatRowlockCannotEnforceStopsTheCopy() {
+        sourceHas(READ, acl("DENY READ TOPIC LITERAL orders Group:interns"));
+        assertThatThrownBy(() -> copy(link)).hasMessageContainingAll("Group:interns", "none is copied");
+
+        sourceHas(READ, DENY);
+        described.resources().get(1).acls().get(0).setOperation((byte) 99);
+        assertThatThrownBy(() -> copy(link)).hasMessageContaining("DENY operation 99");
+        assertThat(Wait.result(copier.check(scope(link)))).filteredOn(LinkFinding::blocking).hasSize(1);
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void writesNothingForALinkThatWasPromotedOrDeletedMeanwhile() {
+        sourceHas(READ);
+        update(link.with(Mode.PROMOTED)::storeIn);
+        copy(link);
+        copy(new LinkDefinition("deleted", Mode.RUNNING, "source", Map.of()));
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void theAclsOfAPromotedTopicNoLongerFollow() {
+        sourceHas(READ);
+        copy(link);
+        UUID id = new UUID(1, 1);
+        LinkedTopic promoted = LinkedTopic.copying(link.name(), id, id).with(LinkedTopic.State.PROMOTED);
+        localTopics.add(new TopicInfo(id, "orders", false, List.of(), promoted.addTo(Map.of())));
+        sourceHas(DENY);
+        copy(link);
+        assertThat(stored()).containsExactly(READ);
+    }
+
+    @Test
+    void aMissingRightFailsAndAMissingAuthorizerChangesNothing() {
+        sourceHas(DENY);
+        copy(link);
+        described = new DescribeAclsResponse().setErrorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code());
+        assertThatThrownBy(() -> copy(link)).hasMessageContaining("Describe on the cluster");
+        copy(new LinkDefinition(link.name(), Mode.RUNNING, "source", Map.of(LinkSettingNames.COPY_ACLS, "false")));
+        described = new DescribeAclsResponse().setErrorCode(ErrorCode.SECURITY_DISABLED.code());
+        copy(link);
+        assertThat(stored()).containsExactly(DENY);
+    }
+
+    private static List<Acl> acls(String... texts) {
+        return Stream.of(texts).map(AclCopierTest::acl).toList();
+    }
+
+    private static Acl acl(String text) {
+        String[] words = text.split(" ", -1);
+        return new Acl(
+                ResourceType.valueOf(words[2]),
+                PatternType.valueOf(words[3]),
+                words[4],
+                words[5],
+                Acl.WILDCARD,
+                AclOperation.valueOf(words[1]),
+                Permission.valueOf(words[0]));
+    }
+
+    private void sourceHas(Acl... acls) {
+        described = new DescribeAclsResponse()
+                .setResources(Stream.of(acls)
+                        .map(acl -> new DescribeAclsResource()
+                                .setResourceType(acl.resourceType().code())
+                                .setPatternType(acl.patternType().code())
+                                .setResourceName(acl.resourceName())
+                                .setAcls(List.of(new AclDescription()
+                                        .setPrincipal(acl.principal())
+                                        .setHost(acl.host())
+                                        .setOperation(acl.operation().code())
+                                        .setPermissionType(acl.permission().code()))))
+                        .toList());
+    }
+
+    private LinkDefinition link(String name) {
+        LinkDefinition created = new LinkDefinition(name, Mode.RUNNING, "source", Map.of());
+        update(created::storeIn);
+        return created;
+    }
+
+    private void update(Consumer<EntryEditor> change) {
+        Wait.result(store.updateEntries(entries -> {
+            change.accept(entries);
+            return true;
+        }));
+    }
+
+    private MetadataImage image() {
+        MetadataImage stored = MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0)));
+        return stored.apply(new MetadataDelta(stored.version(), false, stored.clusterId(), List.of(), localTopics, Set.of()));
+    }
+
+    private List<Acl> stored() {
+        return AclSet.in(image()).all();
+    }
+
+    private void copy(LinkDefinition definition) {
+        Wait.result(copier.copy(scope(definition)));
+    }
+
+    private Scope scope(LinkDefinition definition) {
+        SourceCluster source =
+                new SourceCluster((host, port, limit) -> CompletableFuture.completedFuture(new Source()), "source:1", null);
+        return new Scope(definition, source, "orders"::equals, Set.of("orders"), "billing"::equals);
+    }
+
+    private final class Source implements PeerConnection {
+
+        @Override
+        public CompletionStage<ApiMessage> send(ApiKey api, short version, ApiMessage request, Duration limit) {
+            return CompletableFuture.completedFuture(
+                    switch (api) {
+                        case API_VERSIONS -> new ApiVersionsResponse().setApiKeys(Stream.of(ApiKey.values())
+                                .map(each -> new ApiVersion().setApiKey(each.id()).setMaxVersion(Short.MAX_VALUE))
+                                .toList());
+                        case METADATA -> new MetadataResponse()
+                                .setBrokers(List.of(new MetadataResponseBroker().setHost("source").setPort(1)));
+                        case LIST_GROUPS -> new ListGroupsResponse().setGroups(
+                                List.of(new ListedGroup().setGroupId("billing"), new ListedGroup().setGroupId("auditing")));
+                        case DESCRIBE_USER_SCRAM_CREDENTIALS -> new DescribeUserScramCredentialsResponse()
+                                .setResults(List.of(new DescribeUserScramCredentialsResult().setUser("alice")));
+                        case DESCRIBE_CLIENT_QUOTAS -> new DescribeClientQuotasResponse().setEntries(List.of(
+                                new EntryData().setEntity(List.of(new EntityData().setEntityType("user").setEntityName("bob")))));
+                        default -> described;
+                    });
+        }
+
+        @Override
+        public CompletionStage<Void> closed() {
+            return new CompletableFuture<>();
+        }
+
+        @Override
+        public void close() {
+            throw new AssertionError("A copier must leave the link's connections open");
+        }
+    }
+}

@@ -1,0 +1,236 @@
+package io.rowlock.node.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.CompletableFuture;
+import io.rowlock.registry.rules.Export;
+import io.rowlock.registry.rest.ExportJson;
+import java.util.HashMap;
+import io.rowlock.registry.rules.ImportPlan;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import java.util.stream.IntStream;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.protocol.link.LinkSettingNames;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.SchemaReference;
+import java.util.Set;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
+import org.junit.jupiter.api.Test;
+import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.wait.Wait;
+import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.link.spi.MetadataCopier.Scope;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.KeyCertOptions;
+
+class SchemaCopierTest {
+
+    private static final String ALL = "/schemas?deleted=true";
+
+    private final Vertx vertx = Vertx.vertx();
+    private final ServedRegistry source = new ServedRegistry(vertx, new HttpServerOptions());
+    private final ServedRegistry target = new ServedRegistry(vertx, new HttpServerOptions());
+    private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
+    private final SchemaCopier copier = SchemaCopier.attachTo(
+            target.registry, () -> MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0))), new SystemClock());
+    private final SourceCluster brokers = new SourceCluster(
+            (host, port, limit) -> CompletableFuture.failedFuture(new AssertionError("No broker is needed")), "source:1", null);
+    private final Map<String, String> settings = new HashMap<>(Map.of(LinkSettingNames.REGISTRY_URL, source.url()));
+
+    SchemaCopierTest() throws Exception {}
+
+    @AfterEach
+    void close() {
+        source.close();
+        target.close();
+        Wait.result(vertx.close().toCompletionStage());
+    }
+
+    @Test
+    void importsWithIdsAndFollowsChanges() {
+        change("PUT", "/mode", new JsonObject().put("mode", "IMPORT"));
+        register("money", record("Money", "int").put("id", 70).put("version", 4));
+        register("a%2Fb%20c", record("Order", "Money").put("id", 7).put(
+                "references", SchemaReference.toJson(List.of(new SchemaReference("Money", "money", 4)))));
+        change("PUT", "/mode", new JsonObject().put("mode", "READWRITE"));
+        change("PUT", "/config", new JsonObject().put("compatibility", "NONE"));
+        change("PUT", "/config/money", new JsonObject().put("compatibility", "FULL"));
+        register("gone", record("Gone", "int"));
+        register("gone", record("Gone", "string"));
+        change("DELETE", "/subjects/gone/versions/1", new JsonObject());
+
+        assertThat(check()).isEmpty();
+        assertThat(target.get(ALL)).isEqualTo("200 []");
+        copy();
+        assertSame(ALL, "/config", "/config/money");
+        assertThat(target.get("/schemas/ids/7")).contains("Order");
+
+        register("a%2Fb%20c", record("Order", "long"));
+        change("DELETE", "/subjects/gone", new JsonObject());
+        change("DELETE", "/config/money", new JsonObject());
+        copy();
+        assertSame(ALL, "/config/money");
+    }
+
+    @Test
+    void anUnchangedRegistryCostsFewRequestsAndNoWrite() {
+        // These subjects need several transactions, and several pages of the list.
+        List<Export.Version> versions = IntStream.rangeClosed(1, 210)
+                .mapToObj(id -> ExportJson.version("s" + id, 1, record("R" + id, "int").put("id", id)))
+                .toList();
+        Wait.until("the source is filled", () -> !Wait.result(source.registry.write(
+                image -> ImportPlan.nextBatch(image, new Export(versions, Map.of()), source.registry.newDeadline()))));
+        copy();
+        assertSame(ALL);
+
+        RegistryImage before = target.registry.image();
+        source.requests.clear();
+        copy();
+        assertThat(source.requests).hasSize(4 + 3 * SourceRegistry.SUBJECTS_IN_TURN);
+        assertThat(target.registry.image()).isSameAs(before);
+
+        register("s99", record("R99", "long"));
+        copy();
+        assertSame(ALL);
+
+        source.overrides.put("/schemas", context -> context.response().setStatusCode(404).end());
+        register("s98", record("R98", "long"));
+        copy();
+        assertSame("/subjects/s98/versions/2");
+    }
+
+    @Test
+    void theRegistryRejectsChangesUntilThePromotion() {
+        register("orders", record("Order", "int"));
+        copy();
+        assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "int"))).startsWith("200");
+        assertThat(List.of(
+                        target.send("POST", "/subjects/orders/versions", record("Order", "long")),
+                        target.send("DELETE", "/subjects/orders", new JsonObject()),
+                        target.send("PUT", "/mode", new JsonObject().put("mode", "READONLY"))))
+                .allSatisfy(response -> assertThat(response).startsWith("422").contains("link 'kafka'"));
+
+        register("late", record("Late", "int"));
+        save(Mode.PROMOTED);
+        Wait.result(copier.copy(scope()));
+        assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "long"))).contains("\"id\":2");
+    }
+
+    @Test
+    void anIdConflictImportsNothing() {
+        assertThat(target.send("POST", "/subjects/orders/versions", record("Local", "int"))).startsWith("200");
+        register("orders", record("Order", "int"));
+        register("other", record("Other", "int"));
+
+        assertThat(check()).extracting(LinkFinding::blocking, LinkFinding::subject).containsExactly(tuple(true, "subject orders"));
+        assertThatThrownBy(this::copy).hasMessageContainingAll("id 1 was given to another schema", "migrating-schemas.md");
+        assertThat(target.get("/subjects")).doesNotContain("other");
+    }
+
+    @Test
+    void checkNamesWhatCannotBeImported() {
+        register("rules", record("A", "int"));
+        register("tagged", record("B", "int"));
+        JsonObject set = new JsonObject().put("any", "value");
+        respond("/subjects", "[\"rules\",\"tagged\",\":.staging:orders\"]");
+        respond("/subjects/rules/versions/1", record("A", "int").put("id", 1).put("ruleSet", set).encode());
+        respond("/subjects/tagged/versions/1", record("B", "int").put("id", 2).put("metadata", set).encode());
+
+        assertThat(check())
+                .extracting(LinkFinding::blocking, LinkFinding::subject)
+                .containsExactly(
+                        tuple(true, "subject rules"), tuple(false, "subject :.staging:orders"), tuple(false, "subject tagged"));
+        assertThatThrownBy(this::copy).hasMessageContaining("It has rules");
+    }
+
+    @Test
+    void badResponsesAreNamedAndNotQuoted() {
+        source.overrides.put("/subjects", context -> context.redirect(target.url() + "/subjects"));
+        assertThatThrownBy(this::copy).hasMessageContaining("follows no redirect");
+        assertThat(target.requests).isEmpty();
+
+        respond("/subjects", "<html>private</html>");
+        assertThatThrownBy(this::copy).hasMessageContaining("not the JSON").hasMessageNotContaining("private");
+
+        source.overrides.put("/subjects", context -> context.end(Buffer.buffer(new byte[RegistryHttp.RESPONSE_BYTES_MAX + 1])));
+        assertThatThrownBy(this::copy).hasMessageContaining("more than " + RegistryHttp.RESPONSE_BYTES_MAX + " bytes");
+
+        settings.put(LinkSettingNames.REGISTRY_URL, source.url().replace("//", "//user:private@"));
+        assertThatThrownBy(this::copy).hasMessageContaining("without a login").hasMessageNotContaining("private");
+    }
+
+    @Test
+    void usesTheLoginAndTheCertificates() throws Exception {
+        TestCertificate authority = TestCertificate.authority("CN=authority");
+        HttpServerOptions tls = new HttpServerOptions()
+                .setSsl(true)
+                .setKeyCertOptions(KeyCertOptions.wrap(authority.issue("CN=registry").keyManagers()));
+        try (ServedRegistry secured = new ServedRegistry(vertx, tls)) {
+            secured.overrides.put("/subjects", context -> context.response()
+                    .setStatusCode("Basic YTpi".equals(context.request().getHeader("Authorization")) ? 200 : 401)
+                    .end("[]"));
+            settings.put(LinkSettingNames.REGISTRY_URL, secured.url());
+            assertThatThrownBy(this::copy).hasMessageContaining("not signed by an authority");
+            settings.put(LinkSettingNames.REGISTRY_CERTIFICATES, authority.certificatePem());
+            settings.put(LinkSettingNames.REGISTRY_LOGIN, "a:mistyped");
+            assertThatThrownBy(this::copy).hasMessageContaining("401. Check the login").hasMessageNotContaining("mistyped");
+            settings.put(LinkSettingNames.REGISTRY_LOGIN, "a:b");
+            assertThat(check()).isEmpty();
+        }
+    }
+
+    private static JsonObject record(String name, String fieldType) {
+        String schema = "{'type':'record','name':'%s','fields':[{'name':'f','type':'%s'}]}".formatted(name, fieldType);
+        return new JsonObject().put("schema", schema.replace('\'', '"'));
+    }
+
+    private void respond(String path, String body) {
+        source.overrides.put(path, context -> context.end(body));
+    }
+
+    private void register(String subject, JsonObject schema) {
+        change("POST", "/subjects/" + subject + "/versions", schema);
+    }
+
+    private void change(String method, String path, JsonObject body) {
+        assertThat(source.send(method, path, body)).startsWith("200");
+    }
+
+    private void assertSame(String... paths) {
+        for (String path : paths) {
+            assertThat(target.get(path)).as(path).isEqualTo(source.get(path));
+        }
+    }
+
+    private Scope scope() {
+        return new Scope(new LinkDefinition("kafka", Mode.RUNNING, "", settings), brokers, any -> true, Set.of(), any -> true);
+    }
+
+    private void save(Mode mode) {
+        Wait.result(store.updateEntries(entries -> {
+            scope().link().with(mode).storeIn(entries);
+            return true;
+        }));
+    }
+
+    private List<LinkFinding> check() {
+        return Wait.result(copier.check(scope()));
+    }
+
+    private void copy() {
+        save(Mode.RUNNING);
+        Wait.result(copier.copy(scope()));
+    }
+}
