@@ -6,6 +6,7 @@ import io.rowlock.bench.comparison.ComparisonOptions;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.bench.comparison.Tuning;
 import io.rowlock.bench.failover.FailoverBenchmark;
+import io.rowlock.bench.link.LinkBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
@@ -41,6 +42,7 @@ public final class Bench {
                 case "compact" -> CompactionBenchmark.run(rest);
                 case "failover" -> FailoverBenchmark.run(rest);
                 case "groups" -> IdleGroupsBenchmark.run(rest);
+                case "link" -> LinkBenchmark.run(rest);
                 case "outbox" -> OutboxBenchmark.run(rest);
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
@@ -68,6 +70,7 @@ public final class Bench {
                 ClusterBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
+                LinkBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
                 QueueBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
