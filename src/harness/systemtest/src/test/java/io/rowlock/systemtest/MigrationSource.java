@@ -1,0 +1,94 @@
+package io.rowlock.systemtest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.testkit.port.FreePorts;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
+import java.nio.file.Path;
+import io.rowlock.testkit.TestCertificate;
+import com.sun.net.httpserver.HttpServer;
+import io.rowlock.systemtest.process.KafkaProcess;
+import io.rowlock.systemtest.process.TestServers;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.security.GeneralSecurityException;
+
+/** The source of a migration: Apache Kafka with ACLs, a SASL_SSL listener and a registry. Plaintext clients are super users. */
+final class MigrationSource implements AutoCloseable {
+
+    static final String SUBJECT = "shop.orders-value";
+    static final int SCHEMA_ID = 41;
+
+    private static final Map<String, String> REGISTRY = Map.of(
+            "/subjects", "['" + SUBJECT + "']",
+            "/subjects/" + SUBJECT + "/versions", "[3]",
+            "/subjects/" + SUBJECT + "/versions/3", "{'id':" + SCHEMA_ID + ",'version':3,'schema':'\\'bytes\\''}",
+            "/config", "{'compatibilityLevel':'FULL'}");
+
+    private final int securedPort = FreePorts.take();
+    private final PemFiles pem;
+    private final KafkaProcess kafka;
+    private final HttpServer registry;
+
+    /** Writes {@code ca.crt} to the directory. */
+    MigrationSource(Path directory) throws IOException, GeneralSecurityException {
+        TestCertificate authority = TestCertificate.authority("CN=authority");
+        TestCertificate identity = authority.issue("CN=kafka");
+        pem = PemFiles.write(directory, authority, identity);
+        Path keyStore = Files.writeString(directory.resolve("kafka.pem"), identity.keyPem() + identity.certificatePem());
+        kafka = TestServers.kafka(
+                "migration-source",
+                Map.ofEntries(
+                        Map.entry("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"),
+                        Map.entry("super.users", "User:ANONYMOUS;User:admin"),
+                        Map.entry("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL"),
+                        Map.entry("sasl.enabled.mechanisms", "SCRAM-SHA-512"),
+                        Map.entry(
+                                "listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config",
+                                "org.apache.kafka.common.security.scram.ScramLoginModule required;"),
+                        Map.entry("ssl.keystore.type", "PEM"),
+                        Map.entry("ssl.keystore.location", keyStore.toString()),
+                        Map.entry("log.cleaner.backoff.ms", "100"),
+                        Map.entry("log.cleaner.dedupe.buffer.size", "4000000"),
+                        Map.entry("offsets.topic.num.partitions", "1"),
+                        Map.entry("transaction.state.log.num.partitions", "1"),
+                        Map.entry("group.initial.rebalance.delay.ms", "0")));
+        kafka.addListener("SASL_SSL://" + address());
+        registry = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        registry.createContext("/", exchange -> {
+            try (exchange) {
+                String json = REGISTRY.get(exchange.getRequestURI().getPath());
+                byte[] body = Objects.requireNonNullElse(json, "{}").replace('\'', '"').getBytes(UTF_8);
+                exchange.sendResponseHeaders(json == null ? 404 : 200, body.length);
+                exchange.getResponseBody().write(body);
+            }
+        });
+        registry.start();
+    }
+
+    KafkaProcess kafka() {
+        return kafka;
+    }
+
+    /** The address of the SASL_SSL listener. */
+    String address() {
+        return "127.0.0.1:" + securedPort;
+    }
+
+    String registryUrl() {
+        return "http://127.0.0.1:" + registry.getAddress().getPort();
+    }
+
+    Login login(String user, String password) {
+        return new Login(address(), "SASL_SSL", "SCRAM-SHA-512", user, password, pem);
+    }
+
+    @Override
+    public void close() {
+        registry.stop(0);
+        kafka.close();
+    }
+}
