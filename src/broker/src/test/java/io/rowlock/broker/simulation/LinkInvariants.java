@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import java.util.ArrayList;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import java.util.HashMap;
@@ -123,15 +124,14 @@ final class LinkInvariants {
 
     /** The group's offset in this cluster, or null. */
     @Nullable
-    CommittedOffset groupOffset() {
+    OffsetCommit groupOffset() {
         return cluster.world.groupStore.contents().offsets().stream()
-                .flatMap(commit -> commit.offsets().stream())
                 .findFirst()
                 .orElse(null);
     }
 
     private void checkOffsets() {
-        CommittedOffset offset = groupOffset();
+        OffsetCommit offset = groupOffset();
         // A stopped partition holds back no offsets, and a failover reports its loss.
         if (offset == null || source.hasTruncated() || cluster.world.events.of("partitions stopped") > 0) {
             return;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.ApiKey;
@@ -167,7 +168,7 @@ public final class LinkSimulation extends SeededSimulation {
         }
 
         private void checkGroupHasMoved() {
-            CommittedOffset offset = invariants.groupOffset();
+            OffsetCommit offset = invariants.groupOffset();
             if (offset == null || offset.offset() != source.lastCommit().offset()) {
                 throw LinkInvariants.violation("the group has " + offset + " after the promotion, but " + source.lastCommit());
             }

@@ -164,7 +164,7 @@ final class LinkSession {
                     } else if (!closed) {
                         reports.failed(failure);
                     }
-                    return done;
+                    return null;
                 })
                 .thenCompose(done -> node.pause(STATUS_INTERVAL))
                 .thenRun(() -> {

@@ -27,7 +27,7 @@ final class HistoryWriter {
     /** @param executor runs a batch after the tasks that are adding to it */
     HistoryWriter(LinkEnvironment environment, Executor executor) {
         this.environment = environment;
-        this.batcher = new Batcher<>(PARTITIONS_PER_CHANGE, Request::done, executor, this::write);
+        this.batcher = new Batcher<>(PARTITIONS_PER_CHANGE, request -> request, executor, this::write);
     }
 
     CopyHistory read(CopyHistory.Key key) {
