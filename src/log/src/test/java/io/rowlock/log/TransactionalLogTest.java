@@ -3,6 +3,7 @@ package io.rowlock.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.check.DirectoryCheck;
 import io.rowlock.log.check.Finding;
@@ -194,6 +195,45 @@ class TransactionalLogTest {
         log.truncateTo(5);
         assertThat(log.view().segmentBaseOffset(0)).isEqualTo(2);
         assertThat(log.producers().openTransactions()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLinkBoundaryOutlivesCompactionAndEndsTheProducersBeforeIt(boolean snapshotsAreLost) throws IOException {
+        append(Batches.ofProducer(1, 0, 0, 1), AppendOrigin.CLIENT);
+        LinkBoundary boundary = new LinkBoundary(new UUID(3, 4), 1, 1);
+        append(boundary.toBatch(0, 1), AppendOrigin.LINK);
+        for (int i = 0; i < 4; i++) {
+            compact();
+        }
+        stop();
+        assertThat(findings()).noneMatch(Finding::isDamage);
+        for (String name : disk.list(log.directory())) {
+            if (snapshotsAreLost && name.endsWith(".snapshot")) {
+                Files.delete(log.directory().resolve(name));
+            }
+        }
+        open();
+
+        assertThat(log.producers().boundary()).isEqualTo(boundary);
+        assertThat(log.producers().producerCount()).isZero();
+        append(Batches.ofProducer(1, 0, 0, 1), AppendOrigin.CLIENT);
+    }
+
+    @Test
+    void aLinkBoundaryOutlivesItsSegmentButNotATruncation() throws IOException {
+        LinkBoundary boundary = new LinkBoundary(new UUID(3, 4), 0, 0);
+        append(boundary.toBatch(0, 1), AppendOrigin.LINK);
+        log.truncateTo(0);
+        assertThat(log.producers().boundary()).isNull();
+
+        append(boundary.toBatch(0, 1), AppendOrigin.LINK);
+        compact();
+        log.cleanup().advanceLogStart(2);
+        stop();
+        open();
+        assertThat(log.view().logStartOffset()).isEqualTo(2);
+        assertThat(log.producers().boundary()).isEqualTo(boundary);
     }
 
     private void compact() throws IOException {

@@ -137,7 +137,7 @@ final class LinkInvariants {
             return;
         }
         SimSource.Commit commit = source.commits.get(Integer.parseInt(offset.metadata()));
-        if (offset.offset() != commit.offset() || offset.leaderEpoch() != -1) {
+        if (offset.offset() != commit.offset() || offset.leaderEpoch() >= 0) {
             throw violation("the group has " + offset + ", but the source had " + commit);
         }
         for (int index = 0; index < committed.length; index++) {

@@ -63,7 +63,8 @@ public final class LinkSimulation extends SeededSimulation {
             this.cluster = new SimCluster(world, 3);
             this.random = world.chanceOf("link");
             this.deletes = random.chance(400);
-            this.source = new SimSource(cluster, random.chance(200), deletes && random.chance(500) ? SourceWorkload.LARGE_OFFSET : 0);
+            this.source = new SimSource(cluster, deletes && random.chance(500) ? SourceWorkload.LARGE_OFFSET : 0);
+            source.isOld = random.chance(200);
             this.workload = new SourceWorkload(world, source);
             this.invariants = new LinkInvariants(cluster, source);
             this.producers = IntStream.range(0, cluster.topic.partitions())

@@ -51,6 +51,8 @@ class LinkSimulationTest {
             offsets do not wait for records;      link.control.OffsetBarrier; return end == null;                           return true || end == null
             a promotion skips the last offsets;   link.control.Promotion;     sync.run(true).thenCompose(this::afterLastPass); start(copying()).thenApply(done -> new Result(behind, List.of()))
             producers may write to a copy;        partition.LinkedLog;        append.origin() != AppendOrigin.LINK;         false
+            a promotion does not wait for lag;    link.control.Promotion;     local.highWatermark() < end.offset();         false
+            only metadata makes a copy writable;  partition.LinkedLog;        && boundary(link) == null;                    && true
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change(className, from, to), LinkInvariants.RULE);

@@ -32,23 +32,24 @@ final class SimSource {
     record Commit(long offset, List<Long> outputEnds) {}
 
     final String topic;
-    final boolean isOld;
     final List<SimSourceBroker> brokers;
     final Map<String, String> settings = new TreeMap<>();
 
     /** A commit's metadata is its index. */
     final List<Commit> commits = new ArrayList<>();
 
+    /** Whether it is Kafka 2.4. Set it before {@link #link}. */
+    boolean isOld;
+
     private final SimCluster cluster;
     private final SimRandom random;
     private final Map<String, List<SimSourceLog>> topics = new TreeMap<>();
     private final Map<String, UUID> ids = new TreeMap<>();
 
-    SimSource(SimCluster cluster, boolean isOld, long logStart) {
+    SimSource(SimCluster cluster, long logStart) {
         this.cluster = cluster;
         this.random = cluster.world.chanceOf("source");
         this.topic = cluster.topic.name();
-        this.isOld = isOld;
         this.brokers = List.of(new SimSourceBroker(cluster.world, this, 1), new SimSourceBroker(cluster.world, this, 2));
         createTopic(topic, cluster.topic.partitions(), logStart);
         commit();
@@ -80,11 +81,11 @@ final class SimSource {
     /** Replaces a topic of that name. */
     void createTopic(String name, int partitions, long logStart) {
         topics.put(name, IntStream.range(0, partitions).mapToObj(index -> new SimSourceLog(logStart)).toList());
-        ids.put(name, isOld ? SourceTopics.NO_ID : random.uuid());
+        ids.put(name, random.uuid());
     }
 
     UUID idOf(String name) {
-        return Objects.requireNonNull(ids.get(name));
+        return isOld ? SourceTopics.NO_ID : Objects.requireNonNull(ids.get(name));
     }
 
     String nameOf(UUID id) {
@@ -92,7 +93,11 @@ final class SimSource {
     }
 
     List<SimSourceLog> logs() {
-        return Objects.requireNonNull(topics.get(topic));
+        return logsOf(topic);
+    }
+
+    List<SimSourceLog> logsOf(String name) {
+        return Objects.requireNonNull(topics.get(name));
     }
 
     Stream<SimSourceLog> allLogs() {

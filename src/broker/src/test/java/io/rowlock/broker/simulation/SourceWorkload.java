@@ -36,7 +36,7 @@ final class SourceWorkload {
             return;
         }
         SimSourceLog log = anyLog();
-        long producer = 1 + random.nextInt(TRANSACTIONAL_PRODUCERS);
+        int producer = 1 + random.nextInt(TRANSACTIONAL_PRODUCERS);
         switch (random.nextInt(4)) {
             case 0 -> log.write(1 + random.nextInt(3), producer, true);
             case 1 -> log.endTransaction(producer, random.chance(700));

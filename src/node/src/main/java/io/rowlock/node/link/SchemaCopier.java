@@ -90,7 +90,7 @@ public final class SchemaCopier implements MetadataCopier {
         return new SourceRegistry(scope.link().settings(), clock)
                 .read()
                 .thenCompose(content -> plan(export(scope, content)).thenApply(plan -> shown(content, plan)))
-                .exceptionally(SchemaCopier::rethrow);
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
     }
 
     private static List<LinkFinding> shown(Content content, ImportPlan plan) {
@@ -128,7 +128,7 @@ public final class SchemaCopier implements MetadataCopier {
         if (!imports(scope.link())) {
             return CompletableFuture.completedFuture(null);
         }
-        return source(scope).read().thenCompose(content -> copy(scope, content)).exceptionally(SchemaCopier::rethrow);
+        return source(scope).read().thenCompose(content -> copy(scope, content)).exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
     }
 
     /** Ids are never reused, so an import cannot be undone. It therefore starts only if all of it can succeed. */
@@ -186,14 +186,14 @@ public final class SchemaCopier implements MetadataCopier {
         }
     }
 
-    private static <T> T rethrow(Throwable failure) {
+    private static Throwable explain(Throwable failure) {
         Throwable cause = Stages.cause(failure);
         if (cause instanceof StoreUnavailableException) {
             // Its own message may name hosts and database users.
             cause = SchemaRegistry.unavailable();
         }
-        throw cause instanceof RegistryException
+        return cause instanceof RegistryException
                 ? LinkException.unavailable("cannot store the source's schemas. " + cause.getMessage())
-                : new CompletionException(cause);
+                : cause;
     }
 }

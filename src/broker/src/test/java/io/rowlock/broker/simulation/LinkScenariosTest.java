@@ -1,0 +1,264 @@
+package io.rowlock.broker.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
+import io.rowlock.protocol.message.DescribeLinksRequest;
+import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.broker.partition.storage.Durability;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.link.LinkSettingNames;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.protocol.record.RecordBatch;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
+import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Single events in the life of a link that take minutes, in a simulated cluster without faults. */
+class LinkScenariosTest {
+
+    private static final long PRODUCER = 1;
+
+    private final QuietLog quiet = new QuietLog("io.rowlock");
+    private final SimWorld world = new SimWorld(1, Durability.FSYNC, Map.of(), true);
+    private final SimCluster cluster = new SimCluster(world, 3);
+    private final SimClient operator = new SimClient(world, "operator", 3, cluster.topic);
+    private final SimSource source = new SimSource(cluster, 0);
+
+    @AfterEach
+    void logAgain() {
+        quiet.close();
+    }
+
+    @Test
+    void aTransactionOfTheSourceStaysOpenUntilTheSourceEndsIt() {
+        start();
+        first().write(2, PRODUCER, true);
+        advance(60);
+
+        assertThat(leader().endOffset()).isEqualTo(2);
+        assertThat(leader().lastStableOffset()).isZero();
+        assertThat(alter(LinkOperation.PROMOTE).waitingFor()).singleElement().asString().contains("transaction");
+
+        first().endTransaction(PRODUCER, true);
+        advance(1);
+        assertThat(leader().lastStableOffset()).isEqualTo(3);
+        assertIsCopy();
+    }
+
+    @Test
+    void aFailoverAbortsOpenTransactionsAndReportsWhatIsLost() {
+        start();
+        first().write(2, PRODUCER, true);
+        advance(1);
+        alter(LinkOperation.PAUSE);
+        advance(1);
+        first().write(5, -1, false);
+        advance(5);
+        cluster.nodes.forEach(node -> source.setReachable(node, false));
+
+        assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
+
+        DescribedPartition report = status().topics().get(0).partitions().get(0);
+        assertThat(List.of(report.copiedEnd(), report.boundary(), report.lagRecords())).containsExactly(2L, 3L, 5L);
+        assertThat(report.abortedProducers()).containsExactly(PRODUCER);
+        assertThat(leader().lastStableOffset()).isEqualTo(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopyThatMayHaveMissedTombstonesStops(boolean tooLate) {
+        source.settings.putAll(Map.of("cleanup.policy", "compact", "delete.retention.ms", "60000"));
+        start();
+        first().write(1, -1, false);
+        advance(20);
+        alter(LinkOperation.PAUSE);
+        advance(1);
+        first().write(1, -1, false);
+        first().write(1, -1, false);
+        first().compact(1);
+        advance(tooLate ? 60 : 20);
+        alter(LinkOperation.RESUME);
+        advance(3);
+
+        assertThat(leader().endOffset()).isEqualTo(tooLate ? 1 : 3);
+        assertThat(problems()).hasSize(tooLate ? 1 : 0).allMatch(problem -> problem.contains("missed tombstones"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecreatedTopicStopsItsCopyUntilThatIsDeleted(boolean withoutTopicIds) {
+        source.isOld = withoutTopicIds;
+        source.createTopic("other", 1, 0);
+        start();
+        first().elect(2);
+        first().write(2, -1, false);
+        advance(2);
+
+        source.createTopic(source.topic, cluster.topic.partitions(), 0);
+        first().write(3, -1, false);
+        first().write(2, -1, false);
+        source.logsOf("other").get(0).write(4, -1, false);
+        advance(10);
+
+        assertThat(leader().endOffset()).isEqualTo(2);
+        assertThat(problems()).singleElement().asString().contains("Delete the topic " + source.topic);
+        assertThat(copiedEnds()).containsEntry("other", 4L);
+
+        world.store.deleteTopics(List.of(cluster.topic.id())).toCompletableFuture().join();
+        advance(10);
+        assertThat(copiedEnds()).containsEntry(source.topic, 5L);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void theLogStartFollowsTheSourceAndNotTheRetentionSettings() {
+        source.settings.putAll(Map.of("retention.ms", "1", "segment.ms", "1"));
+        start();
+        for (int i = 0; i < 3; i++) {
+            first().write(2, -1, false);
+            advance(1);
+        }
+        advance(40);
+        assertThat(leader().leaderLog().startOffset()).isZero();
+
+        first().deleteBefore(3);
+        advance(2);
+        assertThat(leader().leaderLog().startOffset()).isEqualTo(3);
+    }
+
+    @Test
+    void recordsThatTheSourceHasDeletedAreSkippedAlsoAfterAPowerLoss() {
+        source.createTopic(source.topic, cluster.topic.partitions(), SourceWorkload.LARGE_OFFSET);
+        start();
+        first().write(2, -1, false);
+        advance(2);
+        cluster.nodes.forEach(SimNode::losePower);
+        first().write(2, -1, false);
+        cluster.nodes.forEach(SimNode::start);
+        advance(15);
+
+        assertThat(leader().leaderLog().startOffset()).isEqualTo(SourceWorkload.LARGE_OFFSET);
+        assertThat(leader().highWatermark()).isEqualTo(SourceWorkload.LARGE_OFFSET + 4);
+        assertIsCopy();
+    }
+
+    @Test
+    void aThrottledLinkCopiesAtItsRate() {
+        start();
+        alter(LinkOperation.UPDATE, new LinkSetting().setName(LinkSettingNames.BYTES_PER_SECOND).setValue("2000"));
+        advance(1);
+        for (int i = 0; i < 1_000; i++) {
+            first().write(1, -1, false);
+        }
+        advance(10);
+
+        int bytes = LinkInvariants.read(leader().leaderLog()).copied().stream().mapToInt(RecordBatch::sizeInBytes).sum();
+        assertThat(bytes).isBetween(15_000, 23_000);
+        DescribedLink status = status();
+        assertThat(status.lagRecords()).isBetween(600L, 900L);
+        assertThat(status.lagMs()).isBetween(8_000L, 14_000L);
+    }
+
+    @Test
+    void writesInTheSourceAfterAPromotionAreReportedAndNotCopied() {
+        start();
+        first().write(2, -1, false);
+        advance(5);
+        assertThat(alter(LinkOperation.PROMOTE).waitingFor()).isEmpty();
+
+        first().write(4, -1, false);
+        advance(5);
+
+        assertThat(leader().endOffset()).isEqualTo(3);
+        assertThat(problems()).singleElement().asString().contains("grown by 4 offsets");
+    }
+
+    @Test
+    void linksWaitForTheirFeatureLevel() {
+        start();
+        world.store.updateEntries(entries -> {
+            entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.LINKS.featureName())));
+            return true;
+        }).toCompletableFuture().join();
+        advance(1);
+
+        AlterLinkRequest request = new AlterLinkRequest().setOperation(LinkOperation.CREATE.code()).setName("new");
+        assertThat(((AlterLinkResponse) call(ApiKey.ALTER_LINK, request)).errorCode())
+                .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
+    }
+
+    private void start() {
+        source.link(2);
+        cluster.nodes.forEach(SimNode::start);
+        advance(5);
+    }
+
+    private void advance(int seconds) {
+        world.scheduler.advance(Duration.ofSeconds(seconds));
+        world.requireNoFailure();
+    }
+
+    private SimSourceLog first() {
+        return source.logs().get(0);
+    }
+
+    private PartitionView leader() {
+        return cluster.view(cluster.topicInfo().partitions().get(0).leader(), 0);
+    }
+
+    private void assertIsCopy() {
+        LinkInvariants.Copy copy = LinkInvariants.read(leader().leaderLog());
+        assertThat(copy.copiedEnd()).isEqualTo(first().end());
+        assertThat(LinkInvariants.isCopyOf(copy, first().histories().get(0))).isTrue();
+    }
+
+    private AlterLinkResponse alter(LinkOperation operation, LinkSetting... settings) {
+        AlterLinkResponse response = (AlterLinkResponse) call(
+                ApiKey.ALTER_LINK,
+                new AlterLinkRequest().setOperation(operation.code()).setName(SimSource.LINK).setSettings(List.of(settings)));
+        assertThat(response.errorCode()).as(response.errorMessage()).isZero();
+        return response;
+    }
+
+    private DescribedLink status() {
+        return ((DescribeLinksResponse) call(ApiKey.DESCRIBE_LINKS, new DescribeLinksRequest().setName(SimSource.LINK))).links().get(0);
+    }
+
+    private List<String> problems() {
+        return status().problems().stream().map(problem -> problem.subject() + ": " + problem.message()).toList();
+    }
+
+    /** Of each topic's first partition. */
+    private Map<String, Long> copiedEnds() {
+        return status().topics().stream()
+                .collect(Collectors.toMap(topic -> topic.name(), topic -> topic.partitions().get(0).copiedEnd()));
+    }
+
+    private ApiMessage call(ApiKey api, ApiMessage request) {
+        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
+        operator.ask(2, api, 0, request, response::complete);
+        while (!response.isDone()) {
+            world.scheduler.advance(Duration.ofMillis(20));
+        }
+        return Objects.requireNonNull(response.join(), "the request timed out");
+    }
+}
