@@ -108,7 +108,8 @@ public final class Links {
      * @param changes a null value removes the setting
      */
     public static List<LinkFinding> update(AdminSession session, String name, Map<String, @Nullable String> changes) {
-        return alter(session, request(LinkOperation.UPDATE, name, changes), "change the link " + name).findings();
+        return alter(session, request(LinkOperation.UPDATE, name, changes), "change the link " + name)
+                .findings();
     }
 
     public static void pause(AdminSession session, String name) {

@@ -1,7 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.link.spi.LinkPorts;
-import io.rowlock.broker.assembly.LinkAssembly;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
@@ -21,6 +19,7 @@ import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.assembly.GatewayAssembly;
 import io.rowlock.broker.assembly.GroupAssembly;
 import io.rowlock.broker.assembly.KafkaListeners;
+import io.rowlock.broker.assembly.LinkAssembly;
 import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.assembly.OutboxAssembly;
 import io.rowlock.broker.assembly.PartitionServices;
@@ -36,6 +35,7 @@ import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.gateway.BrokerGateway;
+import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.OutboxRelay;

@@ -1,6 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerLease;
 import io.rowlock.broker.assembly.BrokerPorts;
@@ -12,6 +11,7 @@ import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.gateway.BrokerGateway;
+import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.replication.FetcherLimits;
@@ -112,7 +112,8 @@ public final class RunningBroker {
                 dependencies.stores(),
                 dependencies.metadata(),
                 BrokerLease.of(dependencies.membership()));
-        this.linkNetwork = new TcpPeerNetwork(dependencies.vertx(), ports.clock(), LINK_RESPONSE_BYTES_MAX, "rowlock-link");
+        this.linkNetwork =
+                new TcpPeerNetwork(dependencies.vertx(), ports.clock(), LINK_RESPONSE_BYTES_MAX, "rowlock-link");
         this.relays = new RunningRelays(broker, RunningBroker::uncaught);
         this.reachability = new PeerReachability(
                 config.nodeId(),

@@ -3,18 +3,15 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.protocol.message.AlterConfigsRequest;
-import org.junit.jupiter.api.BeforeEach;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.AlterConfigsRequest;
 import java.io.IOException;
-import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -26,6 +23,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Kafka's admin APIs may do to a topic that a link copies. */
@@ -53,21 +53,32 @@ class LinkedTopicAdminTest {
 
     @Test
     void onlyTheSourceAddsPartitionsAndDeletesRecords() {
-        assertThatThrownBy(() -> admin.createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(2))).all().get())
+        assertThatThrownBy(() -> admin.createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(2)))
+                        .all()
+                        .get())
                 .hasCauseInstanceOf(PolicyViolationException.class);
-        assertThatThrownBy(() -> admin.deleteRecords(Map.of(new TopicPartition(topic.name(), 0), RecordsToDelete.beforeOffset(0))).all().get())
+        assertThatThrownBy(() -> admin.deleteRecords(
+                                Map.of(new TopicPartition(topic.name(), 0), RecordsToDelete.beforeOffset(0)))
+                        .all()
+                        .get())
                 .hasCauseInstanceOf(PolicyViolationException.class);
     }
 
     @Test
     void clientsNeitherSeeNorChangeTheLinkState() throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
-        assertThat(admin.describeConfigs(List.of(resource)).all().get().get(resource).entries())
+        assertThat(admin.describeConfigs(List.of(resource))
+                        .all()
+                        .get()
+                        .get(resource)
+                        .entries())
                 .extracting(ConfigEntry::name)
                 .contains("retention.ms")
                 .noneMatch(name -> name.startsWith("rowlock.link"));
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(STATE, "promoted"), AlterConfigOp.OpType.SET);
-        assertThatThrownBy(() -> admin.incrementalAlterConfigs(Map.of(resource, List.of(set))).all().get())
+        assertThatThrownBy(() -> admin.incrementalAlterConfigs(Map.of(resource, List.of(set)))
+                        .all()
+                        .get())
                 .hasCauseInstanceOf(InvalidConfigurationException.class);
         AlterConfigOp delete = new AlterConfigOp(new ConfigEntry(STATE, ""), AlterConfigOp.OpType.DELETE);
         admin.incrementalAlterConfigs(Map.of(resource, List.of(delete))).all().get();
@@ -76,8 +87,10 @@ class LinkedTopicAdminTest {
                 .hasCauseInstanceOf(InvalidConfigurationException.class);
 
         try (BrokerClient client = new BrokerClient(cluster.node(1))) {
-            AlterConfigsRequest replaceAll = new AlterConfigsRequest().setResources(List.of(
-                    new AlterConfigsRequest.AlterConfigsResource().setResourceType(ConfigResource.Type.TOPIC.id()).setResourceName(topic.name())));
+            AlterConfigsRequest replaceAll = new AlterConfigsRequest()
+                    .setResources(List.of(new AlterConfigsRequest.AlterConfigsResource()
+                            .setResourceType(ConfigResource.Type.TOPIC.id())
+                            .setResourceName(topic.name())));
             client.ask(ApiKey.ALTER_CONFIGS, 2, replaceAll);
         }
         assertThat(cluster.topic(topic.id()).configs()).isEqualTo(LINK.addTo(Map.of()));

@@ -61,7 +61,14 @@ class PeerListenerTest {
     void servesPeerApisButNotClientApis() throws Exception {
         try (BrokerInProcess broker = new BrokerInProcess(data, store, Durability.ASYNC, Map.of())) {
             PeerConnection peer = connect(broker, broker.openPeerListener());
-            assertThat(served(peer)).contains(ApiKey.API_VERSIONS.id(), ApiKey.ALTER_LINK.id(), ApiKey.DESCRIBE_LINKS.id(), ApiKey.LINK_PROGRESS.id(), ApiKey.LINK_OFFSETS.id()).doesNotContain(ApiKey.PRODUCE.id());
+            assertThat(served(peer))
+                    .contains(
+                            ApiKey.API_VERSIONS.id(),
+                            ApiKey.ALTER_LINK.id(),
+                            ApiKey.DESCRIBE_LINKS.id(),
+                            ApiKey.LINK_PROGRESS.id(),
+                            ApiKey.LINK_OFFSETS.id())
+                    .doesNotContain(ApiKey.PRODUCE.id());
             assertThatThrownBy(() -> Wait.result(peer.send(ApiKey.PRODUCE, (short) 13, new ProduceRequest(), LIMIT)))
                     .hasCauseInstanceOf(PeerUnreachableException.class);
             Wait.result(peer.closed());

@@ -1,13 +1,13 @@
 package io.rowlock.client;
 
-import java.util.Map;
-import io.rowlock.net.peer.PeerNetwork;
-import java.util.Set;
-import io.rowlock.net.peer.TcpPeerNetwork;
-import java.util.TreeSet;
 import io.rowlock.client.internal.network.LoggedInNetwork;
 import io.rowlock.client.internal.properties.Options;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.TcpPeerNetwork;
 import io.vertx.core.Vertx;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The client's TLS and SASL, for a server that sends Kafka's requests itself, with settings from a remote user. */
 public final class SecuredNetwork {

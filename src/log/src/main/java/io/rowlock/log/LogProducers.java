@@ -1,8 +1,8 @@
 package io.rowlock.log;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.log.producer.ProducerState;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.ports.Clock;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

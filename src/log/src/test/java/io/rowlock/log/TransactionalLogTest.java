@@ -3,7 +3,6 @@ package io.rowlock.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.check.DirectoryCheck;
 import io.rowlock.log.check.Finding;
@@ -14,6 +13,7 @@ import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;

@@ -1,7 +1,5 @@
 package io.rowlock.registry;
 
-import java.util.Optional;
-import java.util.function.Supplier;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.WorkerPool;
@@ -17,11 +15,13 @@ import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.RegistryReplica;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Runs reads and writes on a replica. Writes are optimistic: a rule decides on an image, outside any transaction, and runs again

@@ -1,39 +1,39 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.link.acl.AclCopier;
-import io.rowlock.protocol.acl.AclOperation;
-import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkResponse;
-import io.rowlock.protocol.ApiKey;
-import java.util.ArrayList;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.audit.ChangeAudit;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.protocol.message.DescribeLinksRequest;
-import io.rowlock.protocol.message.DescribeLinksResponse;
-import io.rowlock.protocol.ErrorCode;
-import java.util.function.Function;
-import io.rowlock.broker.link.control.LinkCoordinator;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.protocol.message.LinkOffsetsRequest;
-import io.rowlock.protocol.message.LinkOffsetsResponse;
-import io.rowlock.protocol.link.LinkOperation;
-import io.rowlock.broker.link.spi.LinkPorts;
-import io.rowlock.protocol.message.LinkProgressRequest;
-import io.rowlock.protocol.message.LinkProgressResponse;
+import io.rowlock.broker.link.acl.AclCopier;
+import io.rowlock.broker.link.control.LinkCoordinator;
 import io.rowlock.broker.link.control.LinkRequests;
-import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.broker.link.copy.LinkedPartitions;
-import java.util.List;
-import java.util.Locale;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.link.spi.MetadataCopier;
 import io.rowlock.broker.metrics.MetricSink;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.DescribeLinksRequest;
+import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.LinkOffsetsRequest;
+import io.rowlock.protocol.message.LinkOffsetsResponse;
+import io.rowlock.protocol.message.LinkProgressRequest;
+import io.rowlock.protocol.message.LinkProgressResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Cluster links: their APIs, the copies on this node, and the coordinator. */
 public final class LinkAssembly implements FeatureAssembly {
@@ -51,13 +51,19 @@ public final class LinkAssembly implements FeatureAssembly {
         this.coordinators = coordinators;
         PeerRequests peers = node.peers();
         peers.serve(ApiKey.ALTER_LINK, (AlterLinkRequest request) -> alter(links -> links.alter(request)));
-        peers.serve(ApiKey.DESCRIBE_LINKS, (DescribeLinksRequest request) -> describe(links -> links.describe(request)));
-        peers.serve(ApiKey.LINK_PROGRESS, (LinkProgressRequest request) ->
-                ifRunning(parts -> parts.partitions().progress(request), new LinkProgressResponse()));
-        peers.serve(ApiKey.LINK_OFFSETS, (LinkOffsetsRequest request) -> ifRunning(
-                parts -> parts.coordinator().storeOffsets(request),
-                new LinkOffsetsResponse()
-                        .setErrorCodes(Collections.nCopies(request.groups().size(), ErrorCode.COORDINATOR_NOT_AVAILABLE.code()))));
+        peers.serve(
+                ApiKey.DESCRIBE_LINKS, (DescribeLinksRequest request) -> describe(links -> links.describe(request)));
+        peers.serve(
+                ApiKey.LINK_PROGRESS,
+                (LinkProgressRequest request) ->
+                        ifRunning(parts -> parts.partitions().progress(request), new LinkProgressResponse()));
+        peers.serve(
+                ApiKey.LINK_OFFSETS,
+                (LinkOffsetsRequest request) -> ifRunning(
+                        parts -> parts.coordinator().storeOffsets(request),
+                        new LinkOffsetsResponse()
+                                .setErrorCodes(Collections.nCopies(
+                                        request.groups().size(), ErrorCode.COORDINATOR_NOT_AVAILABLE.code()))));
     }
 
     @Override
@@ -66,32 +72,42 @@ public final class LinkAssembly implements FeatureAssembly {
                 ApiKey.ALTER_LINK,
                 AuthorizationRule.cluster(AclOperation.ALTER, (request, error) -> LinkRequests.alterError(error, null)),
                 LinkAssembly::audit,
-                (context, request, reply) -> alter(links -> links.forward(request)).thenAccept(reply));
+                (context, request, reply) ->
+                        alter(links -> links.forward(request)).thenAccept(reply));
         apis.<DescribeLinksRequest, DescribeLinksResponse>serve(
                 ApiKey.DESCRIBE_LINKS,
-                AuthorizationRule.cluster(AclOperation.DESCRIBE, (request, error) -> LinkRequests.describeError(error, null)),
-                (context, request, reply) -> describe(links -> links.forward(request)).thenAccept(reply));
+                AuthorizationRule.cluster(
+                        AclOperation.DESCRIBE, (request, error) -> LinkRequests.describeError(error, null)),
+                (context, request, reply) ->
+                        describe(links -> links.forward(request)).thenAccept(reply));
     }
 
     private static void audit(AlterLinkRequest request, AlterLinkResponse response, ChangeAudit.Attempts attempts) {
         LinkOperation operation = LinkOperation.forCode(request.operation());
-        if (operation != null && operation != LinkOperation.CHECK && response.waitingFor().isEmpty()) {
-            attempts.add(response.errorCode(), () -> operation.name().toLowerCase(Locale.ROOT)
-                    + (request.name().isEmpty() ? "" : " link " + request.name())
-                    + (request.topics().isEmpty() ? "" : " topics " + request.topics())
-                    + request.settings().stream()
-                            .map(each -> " " + each.name() + (LinkSettingNames.isShown(each.name()) ? "=" + each.value() : ""))
-                            .collect(Collectors.joining()));
+        if (operation != null
+                && operation != LinkOperation.CHECK
+                && response.waitingFor().isEmpty()) {
+            attempts.add(
+                    response.errorCode(),
+                    () -> operation.name().toLowerCase(Locale.ROOT)
+                            + (request.name().isEmpty() ? "" : " link " + request.name())
+                            + (request.topics().isEmpty() ? "" : " topics " + request.topics())
+                            + request.settings().stream()
+                                    .map(each -> " " + each.name()
+                                            + (LinkSettingNames.isShown(each.name()) ? "=" + each.value() : ""))
+                                    .collect(Collectors.joining()));
         }
     }
 
     private CompletionStage<AlterLinkResponse> alter(Function<LinkRequests, CompletionStage<AlterLinkResponse>> call) {
-        return ifRunning(parts -> call.apply(parts.requests()), LinkRequests.alterError(ErrorCode.NOT_CONTROLLER, STARTING));
+        return ifRunning(
+                parts -> call.apply(parts.requests()), LinkRequests.alterError(ErrorCode.NOT_CONTROLLER, STARTING));
     }
 
     private CompletionStage<DescribeLinksResponse> describe(
             Function<LinkRequests, CompletionStage<DescribeLinksResponse>> call) {
-        return ifRunning(parts -> call.apply(parts.requests()), LinkRequests.describeError(ErrorCode.NOT_CONTROLLER, STARTING));
+        return ifRunning(
+                parts -> call.apply(parts.requests()), LinkRequests.describeError(ErrorCode.NOT_CONTROLLER, STARTING));
     }
 
     private <R> CompletionStage<R> ifRunning(Function<Running, CompletionStage<R>> call, R otherwise) {
@@ -124,7 +140,9 @@ public final class LinkAssembly implements FeatureAssembly {
         running = new Running(partitions, coordinator, new LinkRequests(environment, coordinator));
         node.metadata().addListener((previous, next, delta) -> {
             // An election changes only partitions, and must not scan all topics of a cluster that has no links.
-            if (!LinkDefinition.in(next).isEmpty() || !delta.topics().isEmpty() || !delta.entries().isEmpty()) {
+            if (!LinkDefinition.in(next).isEmpty()
+                    || !delta.topics().isEmpty()
+                    || !delta.entries().isEmpty()) {
                 partitions.onChange(next);
                 coordinator.onChange(next);
             }

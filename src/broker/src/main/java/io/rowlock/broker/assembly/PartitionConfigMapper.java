@@ -1,7 +1,7 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.partition.PartitionSettings;

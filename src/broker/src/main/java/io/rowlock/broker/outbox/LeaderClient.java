@@ -88,8 +88,9 @@ final class LeaderClient {
         relayPartitions.forEach(relayPartition -> relayPartition.onRequest(wait, sent));
         OutboxAppendRequest request = new OutboxAppendRequest()
                 .setWaitMs((int) wait.toMillis())
-                .setPartitions(
-                        relayPartitions.stream().map(each -> describe(each, image)).toList());
+                .setPartitions(relayPartitions.stream()
+                        .map(each -> describe(each, image))
+                        .toList());
         return environment
                 .peers()
                 .send(leader, ApiKey.OUTBOX_APPEND, request, OutboxAppendResponse.class, REQUEST_TIMEOUT)

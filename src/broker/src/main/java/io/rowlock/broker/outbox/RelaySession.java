@@ -96,10 +96,7 @@ final class RelaySession {
                             if (work.batches().isEmpty() && work.lanes().isEmpty()) {
                                 return CompletableFuture.<Void>completedFuture(null);
                             }
-                            return environment
-                                    .refresh()
-                                    .get()
-                                    .thenComposeAsync(any -> resume(work), thread);
+                            return environment.refresh().get().thenComposeAsync(any -> resume(work), thread);
                         },
                         thread);
     }

@@ -1,18 +1,17 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
-import java.util.ArrayList;
-import io.rowlock.broker.coordinator.store.group.CommittedOffset;
-import java.util.HashMap;
-import io.rowlock.log.transaction.LinkBoundary;
-import java.util.List;
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.simulation.SimSourceLog.Batch;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.protocol.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Checks invariant 13: a replica's log is one history of the source up to its boundary, and group offsets follow the records. */
 final class LinkInvariants {
@@ -64,7 +63,8 @@ final class LinkInvariants {
         committed[index] = Math.max(committed[index], Math.min(view.highWatermark(), copy.copiedEnd()));
         SimSourceLog original = source.logs().get(index);
         if (log.startOffset() > original.start()) {
-            throw violation("partition " + index + " starts at " + log.startOffset() + ", after the source's " + original.start());
+            throw violation("partition " + index + " starts at " + log.startOffset() + ", after the source's "
+                    + original.start());
         }
         if (original.histories().stream().noneMatch(history -> isCopyOf(copy, history))) {
             throw violation("partition " + index + " is no history of the source: " + copy);
@@ -80,7 +80,9 @@ final class LinkInvariants {
 
     static Copy read(LogSnapshot log) {
         List<RecordBatch> all = new ArrayList<>();
-        for (long from = log.startOffset(); from < log.endOffset(); from = all.get(all.size() - 1).nextOffset()) {
+        for (long from = log.startOffset();
+                from < log.endOffset();
+                from = all.get(all.size() - 1).nextOffset()) {
             Records.forEachBatch(ReplicaInvariants.read(log, from, log.endOffset()), all::add);
         }
         List<RecordBatch> copied = new ArrayList<>();
@@ -115,7 +117,9 @@ final class LinkInvariants {
         for (Batch batch : history) {
             if (next < copy.copied().size() && batch.isCopiedAs(copy.copied().get(next))) {
                 next++;
-            } else if (next < copy.copied().size() && !batch.compacted && batch.header().nextOffset() > copy.start()) {
+            } else if (next < copy.copied().size()
+                    && !batch.compacted
+                    && batch.header().nextOffset() > copy.start()) {
                 return false;
             }
         }
@@ -141,8 +145,10 @@ final class LinkInvariants {
             throw violation("the group has " + offset + ", but the source had " + commit);
         }
         for (int index = 0; index < committed.length; index++) {
-            if (committed[index] < commit.outputEnds().get(index) && cluster.nodes.stream().noneMatch(SimNode::isFailing)) {
-                throw violation("the group has " + commit + ", but partition " + index + " ends at " + committed[index]);
+            if (committed[index] < commit.outputEnds().get(index)
+                    && cluster.nodes.stream().noneMatch(SimNode::isFailing)) {
+                throw violation(
+                        "the group has " + commit + ", but partition " + index + " ends at " + committed[index]);
             }
         }
     }

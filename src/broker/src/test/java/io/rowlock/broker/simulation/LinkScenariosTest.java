@@ -2,33 +2,34 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkResponse;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import io.rowlock.protocol.message.DescribeLinksRequest;
-import io.rowlock.protocol.message.DescribeLinksResponse;
-import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.DescribeLinksRequest;
+import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.testkit.QuietLog;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.testkit.QuietLog;
-import io.rowlock.protocol.record.RecordBatch;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
-import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
-import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,7 +57,10 @@ class LinkScenariosTest {
 
         assertThat(leader().endOffset()).isEqualTo(2);
         assertThat(leader().lastStableOffset()).isZero();
-        assertThat(alter(LinkOperation.PROMOTE).waitingFor()).singleElement().asString().contains("transaction");
+        assertThat(alter(LinkOperation.PROMOTE).waitingFor())
+                .singleElement()
+                .asString()
+                .contains("transaction");
 
         first().endTransaction(PRODUCER, true);
         advance(1);
@@ -78,7 +82,8 @@ class LinkScenariosTest {
         assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
 
         DescribedPartition report = status().topics().get(0).partitions().get(0);
-        assertThat(List.of(report.copiedEnd(), report.boundary(), report.lagRecords())).containsExactly(2L, 3L, 5L);
+        assertThat(List.of(report.copiedEnd(), report.boundary(), report.lagRecords()))
+                .containsExactly(2L, 3L, 5L);
         assertThat(report.abortedProducers()).containsExactly(PRODUCER);
         assertThat(leader().lastStableOffset()).isEqualTo(4);
     }
@@ -123,10 +128,39 @@ class LinkScenariosTest {
         assertThat(problems()).singleElement().asString().contains("Delete the topic " + source.topic);
         assertThat(copiedEnds()).containsEntry("other", 4L);
 
-        world.store.deleteTopics(List.of(cluster.topic.id())).toCompletableFuture().join();
+        world.store
+                .deleteTopics(List.of(cluster.topic.id()))
+                .toCompletableFuture()
+                .join();
         advance(10);
         assertThat(copiedEnds()).containsEntry(source.topic, 5L);
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aCopyThatHasLostItsEpochsStopsIfTheSourceLacksItsLastRecord() {
+        start();
+        first().write(1, -1, false);
+        first().write(1, -1, false);
+        advance(2);
+        world.store
+                .updateEntries(entries -> {
+                    entries.update(
+                            CopyHistory.STORED,
+                            Map.of(),
+                            entries.get(CopyHistory.STORED).keySet().stream()
+                                    .map(CopyHistory.Key::encode)
+                                    .collect(Collectors.toSet()));
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
+        advance(1);
+
+        first().truncate(1, false);
+        advance(35);
+
+        assertThat(problems()).singleElement().asString().contains("offset 1", "truncated", "Delete the topic");
     }
 
     @Test
@@ -164,14 +198,18 @@ class LinkScenariosTest {
     @Test
     void aThrottledLinkCopiesAtItsRate() {
         start();
-        alter(LinkOperation.UPDATE, new LinkSetting().setName(LinkSettingNames.BYTES_PER_SECOND).setValue("2000"));
+        alter(
+                LinkOperation.UPDATE,
+                new LinkSetting().setName(LinkSettingNames.BYTES_PER_SECOND).setValue("2000"));
         advance(1);
         for (int i = 0; i < 1_000; i++) {
             first().write(1, -1, false);
         }
         advance(10);
 
-        int bytes = LinkInvariants.read(leader().leaderLog()).copied().stream().mapToInt(RecordBatch::sizeInBytes).sum();
+        int bytes = LinkInvariants.read(leader().leaderLog()).copied().stream()
+                .mapToInt(RecordBatch::sizeInBytes)
+                .sum();
         assertThat(bytes).isBetween(15_000, 23_000);
         DescribedLink status = status();
         assertThat(status.lagRecords()).isBetween(600L, 900L);
@@ -195,13 +233,17 @@ class LinkScenariosTest {
     @Test
     void linksWaitForTheirFeatureLevel() {
         start();
-        world.store.updateEntries(entries -> {
-            entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.LINKS.featureName())));
-            return true;
-        }).toCompletableFuture().join();
+        world.store
+                .updateEntries(entries -> {
+                    entries.update(FeatureLevels.FINALIZED, Map.of(), Set.of(List.of(Feature.LINKS.featureName())));
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
         advance(1);
 
-        AlterLinkRequest request = new AlterLinkRequest().setOperation(LinkOperation.CREATE.code()).setName("new");
+        AlterLinkRequest request =
+                new AlterLinkRequest().setOperation(LinkOperation.CREATE.code()).setName("new");
         assertThat(((AlterLinkResponse) call(ApiKey.ALTER_LINK, request)).errorCode())
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
     }
@@ -234,23 +276,32 @@ class LinkScenariosTest {
     private AlterLinkResponse alter(LinkOperation operation, LinkSetting... settings) {
         AlterLinkResponse response = (AlterLinkResponse) call(
                 ApiKey.ALTER_LINK,
-                new AlterLinkRequest().setOperation(operation.code()).setName(SimSource.LINK).setSettings(List.of(settings)));
+                new AlterLinkRequest()
+                        .setOperation(operation.code())
+                        .setName(SimSource.LINK)
+                        .setSettings(List.of(settings)));
         assertThat(response.errorCode()).as(response.errorMessage()).isZero();
         return response;
     }
 
     private DescribedLink status() {
-        return ((DescribeLinksResponse) call(ApiKey.DESCRIBE_LINKS, new DescribeLinksRequest().setName(SimSource.LINK))).links().get(0);
+        return ((DescribeLinksResponse) call(ApiKey.DESCRIBE_LINKS, new DescribeLinksRequest().setName(SimSource.LINK)))
+                .links()
+                .get(0);
     }
 
     private List<String> problems() {
-        return status().problems().stream().map(problem -> problem.subject() + ": " + problem.message()).toList();
+        return status().problems().stream()
+                .map(problem -> problem.subject() + ": " + problem.message())
+                .toList();
     }
 
     /** Of each topic's first partition. */
     private Map<String, Long> copiedEnds() {
         return status().topics().stream()
-                .collect(Collectors.toMap(topic -> topic.name(), topic -> topic.partitions().get(0).copiedEnd()));
+                .collect(Collectors.toMap(
+                        topic -> topic.name(),
+                        topic -> topic.partitions().get(0).copiedEnd()));
     }
 
     private ApiMessage call(ApiKey api, ApiMessage request) {

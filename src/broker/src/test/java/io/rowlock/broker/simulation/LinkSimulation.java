@@ -1,31 +1,30 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.simulation.LinkInvariants.Copy;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.broker.coordinator.store.group.CommittedOffset;
-import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
-import io.rowlock.broker.cluster.store.ElectionType;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import io.rowlock.protocol.link.LinkOperation;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.partition.PartitionView;
-import java.util.Set;
 import io.rowlock.testkit.SimRandom;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.simulation.LinkInvariants.Copy;
+import org.jspecify.annotations.Nullable;
 
 /** Simulates a cluster that copies a topic under all faults, until an operator promotes it or fails over in the middle of them. */
 public final class LinkSimulation extends SeededSimulation {
@@ -75,12 +74,15 @@ public final class LinkSimulation extends SeededSimulation {
         }
 
         EventCounts run() {
-            // After a restore only the last batch is compared, so a source that puts it back needs a cluster without restores.
+            // After a restore only the last batch is compared, so a source that puts it back needs a cluster without
+            // restores.
             boolean retries = random.chance(300);
             Faults faults = new Faults(
                     cluster,
                     Stream.concat(
-                                    Faults.KINDS.stream().filter(kind -> !retries || !kind.name().equals("store put back")),
+                                    Faults.KINDS.stream()
+                                            .filter(kind ->
+                                                    !retries || !kind.name().equals("store put back")),
                                     workload.faults(deletes, retries).stream())
                             .toList());
             source.link(1 + random.nextInt(2));
@@ -93,7 +95,8 @@ public final class LinkSimulation extends SeededSimulation {
             faults.end();
             for (int seconds = 0; !hasConverged(); seconds++) {
                 if (seconds > CALM_SECONDS_MAX) {
-                    throw LinkInvariants.violation("the " + operation + " has not ended: " + cluster.topicInfo().configs() + cluster);
+                    throw LinkInvariants.violation("the " + operation + " has not ended: "
+                            + cluster.topicInfo().configs() + cluster);
                 }
                 cluster.nodes.forEach(SimNode::start);
                 electUncleanly();
@@ -113,7 +116,8 @@ public final class LinkSimulation extends SeededSimulation {
         }
 
         private MetadataImage image() {
-            return MetadataImage.EMPTY.apply(world.store.changesSince(0).toCompletableFuture().join());
+            return MetadataImage.EMPTY.apply(
+                    world.store.changesSince(0).toCompletableFuture().join());
         }
 
         private void electUncleanly() {
@@ -121,7 +125,10 @@ public final class LinkSimulation extends SeededSimulation {
             TopicInfo late = image().topic("late");
             if (late != null && cluster.waitsForOperator(late.partitions().get(0))) {
                 world.events.count("unclean elections in the added topic");
-                world.store.elect(ElectionType.UNCLEAN, Set.of(new PartitionId(late.id(), 0))).toCompletableFuture().join();
+                world.store
+                        .elect(ElectionType.UNCLEAN, Set.of(new PartitionId(late.id(), 0)))
+                        .toCompletableFuture()
+                        .join();
             }
         }
 
@@ -134,7 +141,8 @@ public final class LinkSimulation extends SeededSimulation {
 
         /** Repeats the request also after it has succeeded, because a restore may undo what it has stored. */
         private void move() {
-            AlterLinkRequest request = new AlterLinkRequest().setOperation(operation.code()).setName(SimSource.LINK);
+            AlterLinkRequest request =
+                    new AlterLinkRequest().setOperation(operation.code()).setName(SimSource.LINK);
             operator.ask(1 + random.nextInt(cluster.nodes.size()), ApiKey.ALTER_LINK, 0, request, message -> {
                 world.trace(() -> operation + ": " + message);
                 if (message instanceof AlterLinkResponse response) {
@@ -171,12 +179,14 @@ public final class LinkSimulation extends SeededSimulation {
         private void checkGroupHasMoved() {
             OffsetCommit offset = invariants.groupOffset();
             if (offset == null || offset.offset() != source.lastCommit().offset()) {
-                throw LinkInvariants.violation("the group has " + offset + " after the promotion, but " + source.lastCommit());
+                throw LinkInvariants.violation(
+                        "the group has " + offset + " after the promotion, but " + source.lastCommit());
             }
         }
 
         private @Nullable PartitionView leader(int index) {
-            PartitionView view = cluster.view(cluster.topicInfo().partitions().get(index).leader(), index);
+            PartitionView view =
+                    cluster.view(cluster.topicInfo().partitions().get(index).leader(), index);
             return view != null && view.status() == PartitionView.Status.LEADING ? view : null;
         }
 
@@ -215,21 +225,26 @@ public final class LinkSimulation extends SeededSimulation {
 
         private void checkPartition(int index, Copy copy) {
             SimSourceLog original = source.logs().get(index);
-            List<SimSourceLog.Batch> current = original.histories().get(original.histories().size() - 1);
+            List<SimSourceLog.Batch> current =
+                    original.histories().get(original.histories().size() - 1);
             Copy retained = new Copy(
                     Math.max(copy.start(), original.start()),
-                    copy.copied().stream().filter(batch -> batch.nextOffset() > original.start()).toList(),
+                    copy.copied().stream()
+                            .filter(batch -> batch.nextOffset() > original.start())
+                            .toList(),
                     copy.copiedEnd(),
                     true,
                     List.of());
             if (operation == LinkOperation.PROMOTE
                     && (copy.copiedEnd() != original.end() || !LinkInvariants.isCopyOf(retained, current))) {
-                throw LinkInvariants.violation("partition " + index + " was promoted as " + copy + ", but the source ends at " + original.end());
+                throw LinkInvariants.violation("partition " + index + " was promoted as " + copy
+                        + ", but the source ends at " + original.end());
             }
             Map<Long, String> local = new HashMap<>();
             copy.local().forEach(batch -> Records.forEach(batch, local::put));
             if (!local.entrySet().containsAll(producers.get(index).acknowledged.entrySet())) {
-                throw LinkInvariants.violation("partition " + index + " has acknowledged " + producers.get(index).acknowledged + ", but has " + local);
+                throw LinkInvariants.violation("partition " + index + " has acknowledged "
+                        + producers.get(index).acknowledged + ", but has " + local);
             }
             world.events.count("batches copied", copy.copied().size());
         }

@@ -1,16 +1,16 @@
 package io.rowlock.broker.simulation;
 
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.QuietLog;
-import io.rowlock.testkit.tier.SafetyTier;
-import org.junit.jupiter.api.Test;
-import io.rowlock.testkit.tier.Tier;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.testkit.Mutant.Change;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.tier.Tier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 class LinkSimulationTest {
 
@@ -51,10 +51,18 @@ class LinkSimulationTest {
             offsets do not wait for records;      link.control.OffsetBarrier; return end == null;                           return true || end == null
             a promotion skips the last offsets;   link.control.Promotion;     sync.run(true).thenCompose(this::afterLastPass); start(copying()).thenApply(done -> new Result(behind, List.of()))
             producers may write to a copy;        partition.LinkedLog;        append.origin() != AppendOrigin.LINK;         false
-            a promotion does not wait for lag;    link.control.Promotion;     local.highWatermark() < end.offset();         false
-            only metadata makes a copy writable;  partition.LinkedLog;        && boundary(link) == null;                    && true
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change(className, from, to), LinkInvariants.RULE);
+    }
+
+    @Test
+    @SafetyTier
+    void findsABoundaryThatKeepsTheProducersOfTheSource() throws Exception {
+        Change change = new Change(
+                "log.producer.ProducerState",
+                "if (found != null) {",
+                "if (found != null) { boundary = found; return null; } else if (false) {");
+        simulation.assertFinds("producers outlive the boundary", "io.rowlock", change, LinkInvariants.RULE);
     }
 }

@@ -39,10 +39,14 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
     }
 
     /** Checks that some seed violates the rule with a bug planted in the broker, and passes without it. */
-    @SuppressWarnings("unchecked") // The mutant is a SeededSimulation.
     final void assertFinds(String bug, Change change, int rule) throws Exception {
-        LongFunction<@Nullable String> mutant =
-                new Mutant("io.rowlock.broker", change).create(getClass(), LongFunction.class);
+        assertFinds(bug, "io.rowlock.broker", change, rule);
+    }
+
+    /** @param packageName has the changed class, and all classes that must see it */
+    @SuppressWarnings("unchecked") // The mutant is a SeededSimulation.
+    final void assertFinds(String bug, String packageName, Change change, int rule) throws Exception {
+        LongFunction<@Nullable String> mutant = new Mutant(packageName, change).create(getClass(), LongFunction.class);
         long seed = 0;
         String failure = mutant.apply(seed);
         while (failure == null && seed < PLANTED_SEEDS_MAX) {

@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
 import io.rowlock.broker.api.ListenerKind;
@@ -18,6 +17,7 @@ import io.rowlock.broker.cluster.store.DirectoryState;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.storage.MissingReplicas;

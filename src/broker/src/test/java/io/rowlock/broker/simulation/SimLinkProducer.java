@@ -2,17 +2,17 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.BufferRecords;
-import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.ErrorCode;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.protocol.message.ProduceRequest;
-import io.rowlock.protocol.message.ProduceResponse;
-import io.rowlock.protocol.record.RecordBatchBuilder;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeMap;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
+import io.rowlock.protocol.message.ProduceResponse;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Keeps trying to produce to one linked partition. Its first batch has the id and the sequence of a producer of the source. */
 final class SimLinkProducer {
@@ -51,8 +51,9 @@ final class SimLinkProducer {
                 .setTimeoutMs(TIMEOUT_MILLIS)
                 .setTopicData(List.of(new TopicProduceData()
                         .setName(client.topic().name())
-                        .setPartitionData(List.of(
-                                new PartitionProduceData().setIndex(partition).setRecords(new BufferRecords(batch.build()))))));
+                        .setPartitionData(List.of(new PartitionProduceData()
+                                .setIndex(partition)
+                                .setRecords(new BufferRecords(batch.build()))))));
         client.ask(Math.max(1, client.leader(partition)), ApiKey.PRODUCE, PRODUCE_VERSION, request, message -> {
             if (message instanceof ProduceResponse response) {
                 var result = response.responses().get(0).partitionResponses().get(0);

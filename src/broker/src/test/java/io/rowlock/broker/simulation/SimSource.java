@@ -1,22 +1,22 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
-import java.util.stream.IntStream;
-import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.simulation.SimSourceLog.View;
 import io.rowlock.protocol.link.LinkSettingNames;
-import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.testkit.SimRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.cluster.store.MetadataStore;
 import java.util.Objects;
-import io.rowlock.testkit.SimRandom;
-import io.rowlock.broker.link.source.SourceTopics;
-import java.util.stream.Stream;
 import java.util.TreeMap;
 import java.util.UUID;
-import io.rowlock.broker.simulation.SimSourceLog.View;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A model of a Kafka cluster with two brokers, which a simulated cluster links to. Its group reads partition 0 of its topic, and commits
@@ -50,7 +50,8 @@ final class SimSource {
         this.cluster = cluster;
         this.random = cluster.world.chanceOf("source");
         this.topic = cluster.topic.name();
-        this.brokers = List.of(new SimSourceBroker(cluster.world, this, 1), new SimSourceBroker(cluster.world, this, 2));
+        this.brokers =
+                List.of(new SimSourceBroker(cluster.world, this, 1), new SimSourceBroker(cluster.world, this, 2));
         createTopic(topic, cluster.topic.partitions(), logStart);
         commit();
     }
@@ -80,7 +81,11 @@ final class SimSource {
 
     /** Replaces a topic of that name. */
     void createTopic(String name, int partitions, long logStart) {
-        topics.put(name, IntStream.range(0, partitions).mapToObj(index -> new SimSourceLog(logStart)).toList());
+        topics.put(
+                name,
+                IntStream.range(0, partitions)
+                        .mapToObj(index -> new SimSourceLog(logStart))
+                        .toList());
         ids.put(name, random.uuid());
     }
 
@@ -89,7 +94,10 @@ final class SimSource {
     }
 
     String nameOf(UUID id) {
-        return ids.keySet().stream().filter(name -> idOf(name).equals(id)).findFirst().orElse("");
+        return ids.keySet().stream()
+                .filter(name -> idOf(name).equals(id))
+                .findFirst()
+                .orElse("");
     }
 
     List<SimSourceLog> logs() {
@@ -106,7 +114,8 @@ final class SimSource {
 
     Map<String, List<View>> views() {
         Map<String, List<View>> views = new TreeMap<>();
-        topics.forEach((name, logs) -> views.put(name, logs.stream().map(SimSourceLog::view).toList()));
+        topics.forEach((name, logs) ->
+                views.put(name, logs.stream().map(SimSourceLog::view).toList()));
         return views;
     }
 
@@ -115,7 +124,8 @@ final class SimSource {
     }
 
     void commit() {
-        commits.add(new Commit(logs().get(0).end(), logs().stream().map(SimSourceLog::end).toList()));
+        commits.add(new Commit(
+                logs().get(0).end(), logs().stream().map(SimSourceLog::end).toList()));
     }
 
     Commit lastCommit() {

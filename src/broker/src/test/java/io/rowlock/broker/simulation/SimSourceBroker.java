@@ -1,66 +1,66 @@
 package io.rowlock.broker.simulation;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import io.rowlock.broker.simulation.SimSourceLog.View;
+import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
-import io.rowlock.protocol.message.ApiVersionsResponse;
-import java.util.ArrayList;
 import io.rowlock.protocol.BufferRecords;
-import io.netty.buffer.ByteBuf;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.Headers;
+import io.rowlock.protocol.MessageWriter;
+import io.rowlock.protocol.message.ApiVersionsResponse;
+import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
 import io.rowlock.protocol.message.DescribeConfigsRequest;
 import io.rowlock.protocol.message.DescribeConfigsResponse;
-import java.time.Duration;
-import io.rowlock.log.epoch.EpochEnd;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.message.FetchRequest;
-import io.rowlock.protocol.message.FetchResponse;
-import io.rowlock.protocol.message.FindCoordinatorRequest;
-import io.rowlock.protocol.message.FindCoordinatorResponse;
-import java.util.function.Function;
-import io.rowlock.protocol.Headers;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.rowlock.protocol.message.ListGroupsRequest;
-import io.rowlock.protocol.message.ListGroupsResponse;
-import io.rowlock.protocol.message.ListOffsetsRequest;
-import io.rowlock.protocol.message.ListOffsetsResponse;
-import java.util.Map;
-import io.rowlock.protocol.MessageWriter;
-import io.rowlock.protocol.message.MetadataRequest;
-import io.rowlock.protocol.message.MetadataResponse;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.rowlock.protocol.message.OffsetFetchRequest;
-import io.rowlock.protocol.message.OffsetFetchResponse;
-import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
-import io.rowlock.protocol.message.OffsetForLeaderEpochResponse;
-import io.rowlock.testkit.SimFrames;
-import io.rowlock.testkit.SimProcess;
-import io.rowlock.testkit.SimRandom;
-import io.rowlock.testkit.SimServer;
-import java.util.TreeMap;
-import io.netty.buffer.Unpooled;
-import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
+import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.protocol.message.FindCoordinatorRequest;
+import io.rowlock.protocol.message.FindCoordinatorResponse;
+import io.rowlock.protocol.message.ListGroupsRequest;
+import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.ListOffsetsRequest;
+import io.rowlock.protocol.message.ListOffsetsResponse;
 import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
+import io.rowlock.protocol.message.MetadataRequest;
+import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.rowlock.protocol.message.OffsetFetchRequest;
+import io.rowlock.protocol.message.OffsetFetchResponse;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartition;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopic;
 import io.rowlock.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopics;
+import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
+import io.rowlock.protocol.message.OffsetForLeaderEpochResponse;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
-import io.rowlock.broker.simulation.SimSourceLog.View;
-import io.netty.buffer.UnpooledByteBufAllocator;
+import io.rowlock.testkit.SimFrames;
+import io.rowlock.testkit.SimProcess;
+import io.rowlock.testkit.SimRandom;
+import io.rowlock.testkit.SimServer;
 import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Serves a {@link SimSource} over Kafka's protocol, as one of its brokers. */
 final class SimSourceBroker {
@@ -138,7 +138,11 @@ final class SimSourceBroker {
         } else if (request instanceof ListGroupsRequest) {
             return isCutOff()
                     ? new ListGroupsResponse()
-                    : new ListGroupsResponse().setGroups(id == source.coordinator() ? List.of(new ListedGroup().setGroupId(SimSource.GROUP)) : List.of());
+                    : new ListGroupsResponse()
+                            .setGroups(
+                                    id == source.coordinator()
+                                            ? List.of(new ListedGroup().setGroupId(SimSource.GROUP))
+                                            : List.of());
         } else if (request instanceof FindCoordinatorRequest) {
             return new FindCoordinatorResponse().setNodeId(source.coordinator());
         }
@@ -158,7 +162,9 @@ final class SimSourceBroker {
                 ApiKey.FIND_COORDINATOR, 3));
         return new ApiVersionsResponse()
                 .setApiKeys(highest.entrySet().stream()
-                        .map(each -> new ApiVersion().setApiKey(each.getKey().id()).setMaxVersion(each.getValue().shortValue()))
+                        .map(each -> new ApiVersion()
+                                .setApiKey(each.getKey().id())
+                                .setMaxVersion(each.getValue().shortValue()))
                         .toList());
     }
 
@@ -193,7 +199,8 @@ final class SimSourceBroker {
         }
         View log = logs.get(index);
         if (epoch != log.epoch()) {
-            return reject.apply((epoch < log.epoch() ? ErrorCode.FENCED_LEADER_EPOCH : ErrorCode.UNKNOWN_LEADER_EPOCH).code());
+            return reject.apply(
+                    (epoch < log.epoch() ? ErrorCode.FENCED_LEADER_EPOCH : ErrorCode.UNKNOWN_LEADER_EPOCH).code());
         }
         return log.leader() == id ? serve.apply(log) : reject.apply(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
     }
@@ -246,7 +253,10 @@ final class SimSourceBroker {
                                                         each.partitionIndex(),
                                                         each.currentLeaderEpoch(),
                                                         log -> new ListOffsetsPartitionResponse()
-                                                                .setOffset(each.timestamp() == -1 ? log.end() : log.start()),
+                                                                .setOffset(
+                                                                        each.timestamp() == -1
+                                                                                ? log.end()
+                                                                                : log.start()),
                                                         error -> new ListOffsetsPartitionResponse().setErrorCode(error))
                                                 .setPartitionIndex(each.partitionIndex()))
                                         .toList()))
@@ -283,7 +293,9 @@ final class SimSourceBroker {
                 .toList();
         return new DescribeConfigsResponse()
                 .setResults(request.resources().stream()
-                        .map(each -> new DescribeConfigsResult().setResourceName(each.resourceName()).setConfigs(own))
+                        .map(each -> new DescribeConfigsResult()
+                                .setResourceName(each.resourceName())
+                                .setConfigs(own))
                         .toList());
     }
 
@@ -296,8 +308,9 @@ final class SimSourceBroker {
                     .setErrorCode(error)
                     .setTopics(List.of(new OffsetFetchResponseTopic()
                             .setName(source.topic)
-                            .setPartitions(List.of(
-                                    new OffsetFetchResponsePartition().setCommittedOffset(offset).setMetadata(metadata)))));
+                            .setPartitions(List.of(new OffsetFetchResponsePartition()
+                                    .setCommittedOffset(offset)
+                                    .setMetadata(metadata)))));
         }
         return new OffsetFetchResponse()
                 .setGroups(List.of(new OffsetFetchResponseGroup()
@@ -305,7 +318,8 @@ final class SimSourceBroker {
                         .setErrorCode(error)
                         .setTopics(List.of(new OffsetFetchResponseTopics()
                                 .setName(source.topic)
-                                .setPartitions(List.of(
-                                        new OffsetFetchResponsePartitions().setCommittedOffset(offset).setMetadata(metadata)))))));
+                                .setPartitions(List.of(new OffsetFetchResponsePartitions()
+                                        .setCommittedOffset(offset)
+                                        .setMetadata(metadata)))))));
     }
 }

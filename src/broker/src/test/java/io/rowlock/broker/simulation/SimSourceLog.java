@@ -1,18 +1,18 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.rowlock.protocol.record.CompressionType;
-import io.rowlock.log.transaction.EndTransactionMarker;
+import io.netty.buffer.Unpooled;
 import io.rowlock.log.epoch.EpochEnd;
-import java.util.List;
+import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
-import io.netty.buffer.Unpooled;
 
 /** One partition of a link's source. It remembers every history that it has had, so that a test can tell a splice from a copy. */
 final class SimSourceLog {
@@ -167,7 +167,8 @@ final class SimSourceLog {
 
     /** Removes a batch that has no producer and is not the last one. Returns whether it did. */
     boolean compact(int index) {
-        boolean removable = index < batches.size() - 1 && !batches.get(index).header().hasProducerId();
+        boolean removable =
+                index < batches.size() - 1 && !batches.get(index).header().hasProducerId();
         if (removable) {
             batches.get(index).compacted = true;
         }

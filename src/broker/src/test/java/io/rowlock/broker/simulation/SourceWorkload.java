@@ -1,8 +1,8 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 import java.util.List;
-import io.rowlock.testkit.SimRandom;
 
 /** Writes to a {@link SimSource}, and lets it fail in the ways that a link must notice or survive. */
 final class SourceWorkload {
@@ -50,7 +50,8 @@ final class SourceWorkload {
     void stop() {
         if (!stopped) {
             stopped = true;
-            source.logs().forEach(log -> log.openTransactions().forEach(producer -> log.endTransaction(producer, true)));
+            source.logs()
+                    .forEach(log -> log.openTransactions().forEach(producer -> log.endTransaction(producer, true)));
             source.commit();
         }
     }
@@ -120,7 +121,9 @@ final class SourceWorkload {
     private void addTopic() {
         if (!stopped && world.events.of("topics added to the source") == 0) {
             source.createTopic("late", 1, LARGE_OFFSET);
-            source.allLogs().filter(log -> source.brokers.get(log.leader() - 1).isCutOff()).forEach(log -> log.elect(2));
+            source.allLogs()
+                    .filter(log -> source.brokers.get(log.leader() - 1).isCutOff())
+                    .forEach(log -> log.elect(2));
             world.events.count("topics added to the source");
         }
     }

@@ -92,7 +92,11 @@ public final class LinkCommand extends ClientCommand {
             if (sealed) {
                 output().table(LinkRows.topicNames(Links.sealedTopics(session)), "There are no sealed topics.");
             } else {
-                output().table(Links.list(session).stream().map(LinkRows::overview).toList(), "There are no links.");
+                output().table(
+                                Links.list(session).stream()
+                                        .map(LinkRows::overview)
+                                        .toList(),
+                                "There are no links.");
             }
         });
     }
@@ -229,6 +233,8 @@ public final class LinkCommand extends ClientCommand {
     }
 
     private void done(List<String> topics, String verb) {
-        output().done(new Row().with("topics", LinkRows.topicNames(topics)), verb + " " + String.join(", ", topics) + ".");
+        output().done(
+                        new Row().with("topics", LinkRows.topicNames(topics)),
+                        verb + " " + String.join(", ", topics) + ".");
     }
 }

@@ -84,7 +84,9 @@ final class LinkRows {
         return new Row()
                 .with("link", link.name())
                 .with("state", link.state())
-                .with("knownLostOffsets", topics.stream().mapToLong(Links::lagRecords).sum())
+                .with(
+                        "knownLostOffsets",
+                        topics.stream().mapToLong(Links::lagRecords).sum())
                 .with("groupsReadAt", time(link.groupsReadAtMs()))
                 .with("partitions", partitions(topics, LinkRows::addLosses));
     }

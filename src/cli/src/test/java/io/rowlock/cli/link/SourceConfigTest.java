@@ -178,7 +178,8 @@ class SourceConfigTest {
     void rejectsAMistakeWithoutPrintingASecret(String lines, String advice) throws Exception {
         KeyStore twoKeys = client.keyStore();
         twoKeys.setKeyEntry(
-                "second", client.key(), TestCertificate.PASSWORD.toCharArray(), new Certificate[] {client.certificate()});
+                "second", client.key(), TestCertificate.PASSWORD.toCharArray(), new Certificate[] {client.certificate()
+                });
         TestCertificate.writeJks(twoKeys, directory.resolve("keys"));
         Files.write(directory.resolve("large"), new byte[(1 << 20) + 1]);
         Files.writeString(

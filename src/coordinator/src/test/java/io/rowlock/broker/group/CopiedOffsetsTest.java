@@ -15,7 +15,8 @@ class CopiedOffsetsTest {
     private final CoordinatorFixture fixture = new CoordinatorFixture().start();
 
     private ErrorCode copy(String group, long offset, long readAtMillis) {
-        CopiedOffset copied = new CopiedOffset().setTopicId(CoordinatorFixture.TOPIC).setOffset(offset);
+        CopiedOffset copied =
+                new CopiedOffset().setTopicId(CoordinatorFixture.TOPIC).setOffset(offset);
         CompletableFuture<ErrorCode> result = fixture.coordinator()
                 .copyOffsets(new CopiedGroup().setGroupId(group).setOffsets(List.of(copied)), readAtMillis)
                 .toCompletableFuture();

@@ -3,30 +3,28 @@ package io.rowlock.systemtest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.time.Duration;
-import io.rowlock.testkit.port.FreePorts;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.testkit.tier.SafetyTier;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import io.rowlock.testkit.wait.Wait;
+import io.rowlock.systemtest.process.Brokers;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
 import java.nio.file.Files;
-import io.rowlock.systemtest.process.Brokers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -46,7 +44,9 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
 
 /** Moves an application from Apache Kafka with the commands of {@code docs/deploy/migrating-from-kafka.md}, and kills both sides. */
 @SafetyTier
@@ -115,9 +115,11 @@ class MigrationFromKafkaTest {
         killBothSidesWhileWriting();
 
         step(5).expectSuccess();
-        Wait.await("Kafka denies writes").untilAsserted(() -> assertThat(aclsOf(source.kafka()))
-                .anyMatch(acl -> acl.entry().permissionType() == AclPermissionType.DENY));
-        assertThat(Clients.failure(inKafka.send(ORDERS, 0, new byte[1]))).isInstanceOf(TopicAuthorizationException.class);
+        Wait.await("Kafka denies writes")
+                .untilAsserted(() -> assertThat(aclsOf(source.kafka()))
+                        .anyMatch(acl -> acl.entry().permissionType() == AclPermissionType.DENY));
+        assertThat(Clients.failure(inKafka.send(ORDERS, 0, new byte[1])))
+                .isInstanceOf(TopicAuthorizationException.class);
         bill(inKafka, 30);
         step(6).expectSuccess();
 
@@ -142,14 +144,16 @@ class MigrationFromKafkaTest {
                             new NewTopic(ORDERS, ORDER_PARTITIONS.size(), (short) 1),
                             new NewTopic(PRICES, 1, (short) 1).configs(compacted)))
                     .all());
-            Wait.await("Kafka leads the partitions").untilAsserted(() -> Clients.done(admin.listOffsets(
-                            allPartitions().stream().collect(Collectors.toMap(each -> each, each -> OffsetSpec.latest())))
-                    .all()));
+            Wait.await("Kafka leads the partitions")
+                    .untilAsserted(() -> Clients.done(admin.listOffsets(allPartitions().stream()
+                                    .collect(Collectors.toMap(each -> each, each -> OffsetSpec.latest())))
+                            .all()));
             fillCompactedTopic();
             try (Producer<byte[], byte[]> producer = transactional(inKafka)) {
                 transactions(producer, 6);
             }
-            Clients.done(admin.deleteRecords(Map.of(FIRST, RecordsToDelete.beforeOffset(LOG_START))).all());
+            Clients.done(admin.deleteRecords(Map.of(FIRST, RecordsToDelete.beforeOffset(LOG_START)))
+                    .all());
         }
         bill(inKafka, 20);
         Files.writeString(directory.resolve("link.properties"), PageRun.code(page, "properties"));
@@ -181,8 +185,12 @@ class MigrationFromKafkaTest {
 
     private void mistakesAreNamed() throws IOException {
         Files.writeString(
-                directory.resolve("wrong.properties"), PageRun.code(page, "properties").replace(PASSWORD, "mistyped"));
-        assertFails(shell(block(2).replace("link.properties", "wrong.properties")), "SCRAM-SHA-512 login", "invalid credentials");
+                directory.resolve("wrong.properties"),
+                PageRun.code(page, "properties").replace(PASSWORD, "mistyped"));
+        assertFails(
+                shell(block(2).replace("link.properties", "wrong.properties")),
+                "SCRAM-SHA-512 login",
+                "invalid credentials");
         assertFails(shell(block(2).replace("--source-config link.properties", "")), "may require TLS");
         assertFails(step(2), "Describe on the cluster");
     }
@@ -193,12 +201,15 @@ class MigrationFromKafkaTest {
     }
 
     private void theCopyIsReadOnly() {
-        Wait.await("the ACLs and the schema arrive").pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
-            assertThat(aclsOf(node)).containsAll(APPLICATION_ACLS);
-            assertThat(registry.get("/subjects/" + MigrationSource.SUBJECT + "/versions/3"))
-                    .contains("'id':" + MigrationSource.SCHEMA_ID);
-        });
-        assertThat(Clients.failure(inRowlock.send(ORDERS, 0, new byte[1]))).isInstanceOf(PolicyViolationException.class);
+        Wait.await("the ACLs and the schema arrive")
+                .pollInterval(Duration.ofMillis(200))
+                .untilAsserted(() -> {
+                    assertThat(aclsOf(node)).containsAll(APPLICATION_ACLS);
+                    assertThat(registry.get("/subjects/" + MigrationSource.SUBJECT + "/versions/3"))
+                            .contains("'id':" + MigrationSource.SCHEMA_ID);
+                });
+        assertThat(Clients.failure(inRowlock.send(ORDERS, 0, new byte[1])))
+                .isInstanceOf(PolicyViolationException.class);
         assertThat(registry.register("new", "int")).startsWith("422").contains("imports schemas");
     }
 
@@ -228,7 +239,8 @@ class MigrationFromKafkaTest {
             Map<TopicPartition, Long> ends = original.endOffsets(ORDER_PARTITIONS);
             Wait.await("the copy catches up")
                     .pollInterval(Duration.ofMillis(50))
-                    .untilAsserted(() -> assertThat(copy.endOffsets(ORDER_PARTITIONS)).isEqualTo(ends));
+                    .untilAsserted(
+                            () -> assertThat(copy.endOffsets(ORDER_PARTITIONS)).isEqualTo(ends));
         }
     }
 
@@ -248,7 +260,9 @@ class MigrationFromKafkaTest {
         }
         inRowlock.kcat("from kcat\n", "-P", "-t", ORDERS, "-p", "0").expectSuccess();
         List<String> committed = Wait.await("two transactions and kcat's record are readable")
-                .until(() -> records(node, ORDER_PARTITIONS, "read_committed"), all -> all.size() == before + 2 * 30 + 1);
+                .until(
+                        () -> records(node, ORDER_PARTITIONS, "read_committed"),
+                        all -> all.size() == before + 2 * 30 + 1);
 
         assertThat(billed).hasSizeLessThan(before);
         bill(inRowlock, committed.size() - billed.size());
@@ -268,10 +282,14 @@ class MigrationFromKafkaTest {
     private static Producer<byte[], byte[]> transactional(Login login) {
         Map<String, Object> settings = login.java();
         settings.putAll(Map.of(
-                "transactional.id", "shop.checkout",
-                "transaction.timeout.ms", 600_000,
-                "max.block.ms", 120_000,
-                "compression.type", "lz4"));
+                "transactional.id",
+                "shop.checkout",
+                "transaction.timeout.ms",
+                600_000,
+                "max.block.ms",
+                120_000,
+                "compression.type",
+                "lz4"));
         Producer<byte[], byte[]> producer = Clients.producer(login, settings);
         producer.initTransactions();
         return producer;
@@ -306,10 +324,14 @@ class MigrationFromKafkaTest {
     private void bill(Login login, int count) {
         Map<String, Object> settings = login.java();
         settings.putAll(Map.of(
-                "group.id", GROUP,
-                "isolation.level", "read_committed",
-                "max.poll.records", 7,
-                "auto.offset.reset", billed.isEmpty() ? "earliest" : "none"));
+                "group.id",
+                GROUP,
+                "isolation.level",
+                "read_committed",
+                "max.poll.records",
+                7,
+                "auto.offset.reset",
+                billed.isEmpty() ? "earliest" : "none"));
         try (Consumer<byte[], byte[]> consumer = Clients.consumer(login, settings)) {
             consumer.subscribe(List.of(ORDERS));
             Clients.pollCount(consumer, count).forEach(record -> billed.add(describe(record)));

@@ -2,19 +2,19 @@ package io.rowlock.systemtest;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.testkit.port.FreePorts;
-import java.io.IOException;
-import java.util.Map;
-import java.util.Objects;
-import java.nio.file.Path;
-import io.rowlock.testkit.TestCertificate;
 import com.sun.net.httpserver.HttpServer;
 import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.port.FreePorts;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.Map;
+import java.util.Objects;
 
 /** The source of a migration: Apache Kafka with ACLs, a SASL_SSL listener and a registry. Plaintext clients are super users. */
 final class MigrationSource implements AutoCloseable {
@@ -23,10 +23,14 @@ final class MigrationSource implements AutoCloseable {
     static final int SCHEMA_ID = 41;
 
     private static final Map<String, String> REGISTRY = Map.of(
-            "/subjects", "['" + SUBJECT + "']",
-            "/subjects/" + SUBJECT + "/versions", "[3]",
-            "/subjects/" + SUBJECT + "/versions/3", "{'id':" + SCHEMA_ID + ",'version':3,'schema':'\\'bytes\\''}",
-            "/config", "{'compatibilityLevel':'FULL'}");
+            "/subjects",
+            "['" + SUBJECT + "']",
+            "/subjects/" + SUBJECT + "/versions",
+            "[3]",
+            "/subjects/" + SUBJECT + "/versions/3",
+            "{'id':" + SCHEMA_ID + ",'version':3,'schema':'\\'bytes\\''}",
+            "/config",
+            "{'compatibilityLevel':'FULL'}");
 
     private final int securedPort = FreePorts.take();
     private final PemFiles pem;
@@ -38,13 +42,16 @@ final class MigrationSource implements AutoCloseable {
         TestCertificate authority = TestCertificate.authority("CN=authority");
         TestCertificate identity = authority.issue("CN=kafka");
         pem = PemFiles.write(directory, authority, identity);
-        Path keyStore = Files.writeString(directory.resolve("kafka.pem"), identity.keyPem() + identity.certificatePem());
+        Path keyStore =
+                Files.writeString(directory.resolve("kafka.pem"), identity.keyPem() + identity.certificatePem());
         kafka = TestServers.kafka(
                 "migration-source",
                 Map.ofEntries(
                         Map.entry("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer"),
                         Map.entry("super.users", "User:ANONYMOUS;User:admin"),
-                        Map.entry("listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL"),
+                        Map.entry(
+                                "listener.security.protocol.map",
+                                "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL"),
                         Map.entry("sasl.enabled.mechanisms", "SCRAM-SHA-512"),
                         Map.entry(
                                 "listener.name.sasl_ssl.scram-sha-512.sasl.jaas.config",
@@ -61,7 +68,9 @@ final class MigrationSource implements AutoCloseable {
         registry.createContext("/", exchange -> {
             try (exchange) {
                 String json = REGISTRY.get(exchange.getRequestURI().getPath());
-                byte[] body = Objects.requireNonNullElse(json, "{}").replace('\'', '"').getBytes(UTF_8);
+                byte[] body = Objects.requireNonNullElse(json, "{}")
+                        .replace('\'', '"')
+                        .getBytes(UTF_8);
                 exchange.sendResponseHeaders(json == null ? 404 : 200, body.length);
                 exchange.getResponseBody().write(body);
             }

@@ -128,7 +128,9 @@ class StandbyClusterTest {
         run("Switch back", 0);
         awaitCopy(standby, primary);
         run("Switch back", 1);
-        assertThat(query(primary, topicId)).as("the topic was not copied afresh").isEqualTo(original);
+        assertThat(query(primary, topicId))
+                .as("the topic was not copied afresh")
+                .isEqualTo(original);
         assertThat(committed(primary)).containsEntry(FIRST, 35L);
         assertThat(query(primary, "SELECT link FROM rowlock.v_links")).isEmpty();
         write(primary);
@@ -194,7 +196,13 @@ class StandbyClusterTest {
     private String shell(String script) {
         String variables = "PRIMARY=" + primary.bootstrap() + "\nSTANDBY=" + standby.bootstrap() + "\n";
         return CommandResult.of(
-                        List.of("bash", "-eo", "pipefail", "-c", QuickstartTest.definitions(primary) + variables + script), "")
+                        List.of(
+                                "bash",
+                                "-eo",
+                                "pipefail",
+                                "-c",
+                                QuickstartTest.definitions(primary) + variables + script),
+                        "")
                 .expectSuccess()
                 .out();
     }
@@ -214,7 +222,8 @@ class StandbyClusterTest {
 
     private static List<String> records(RowlockProcess node) {
         return Clients.readAll(node, Clients.partitions(ORDERS, 2), Map.of()).stream()
-                .map(each -> each.partition() + "@" + each.offset() + "=" + new String(each.value(), StandardCharsets.UTF_8))
+                .map(each ->
+                        each.partition() + "@" + each.offset() + "=" + new String(each.value(), StandardCharsets.UTF_8))
                 .sorted()
                 .toList();
     }

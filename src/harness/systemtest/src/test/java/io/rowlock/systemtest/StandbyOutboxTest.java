@@ -75,7 +75,9 @@ class StandbyOutboxTest {
                     CREATE FUNCTION fail() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'not now'; END $$;
                     CREATE TRIGGER fail BEFORE DELETE ON rowlock.outbox FOR EACH ROW EXECUTE FUNCTION fail()""");
             attach(primary);
-            Wait.until("the primary has written both batches", () -> values(primary, "lost").contains("unconfirmed"));
+            Wait.until(
+                    "the primary has written both batches",
+                    () -> values(primary, "lost").contains("unconfirmed"));
             Wait.until("one is copied", () -> values(standby, "copied").contains("unconfirmed"));
             primary.close();
             statement.execute("DROP TRIGGER fail ON rowlock.outbox");

@@ -38,11 +38,13 @@ class LinksApiTest extends OnOneNode {
                 .setOperation(LinkOperation.CREATE.code())
                 .setName("old")
                 .setSettings(List.of(
-                        setting(LinkSettingNames.SOURCE, source.cluster().node(1).bootstrap()),
+                        setting(
+                                LinkSettingNames.SOURCE,
+                                source.cluster().node(1).bootstrap()),
                         setting(LinkSettingNames.TOPICS, ".*"),
                         setting(LinkSettingNames.REGISTRY_LOGIN, "user:s3cret")));
-        AlterLinkResponse created =
-                (AlterLinkResponse) Wait.result(fixture.gateway(1).send(1, new Caller(Principal.ANONYMOUS, null), create, (short) 0));
+        AlterLinkResponse created = (AlterLinkResponse)
+                Wait.result(fixture.gateway(1).send(1, new Caller(Principal.ANONYMOUS, null), create, (short) 0));
         assertThat(created.errorCode()).as(created.errorMessage()).isZero();
     }
 
@@ -66,7 +68,8 @@ class LinksApiTest extends OnOneNode {
         });
 
         JsonNode link = api.get("/links/old");
-        assertThat(link.get("source").asText()).isEqualTo(source.cluster().node(1).bootstrap());
+        assertThat(link.get("source").asText())
+                .isEqualTo(source.cluster().node(1).bootstrap());
         assertThat(link.get("topics").asInt()).isEqualTo(1);
         assertThat(link.get("lagRecords").asInt()).isZero();
         assertThat(link.toString()).contains(LinkSettingNames.REGISTRY_LOGIN).doesNotContain("s3cret");

@@ -1,8 +1,8 @@
 package io.rowlock.log.check;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.protocol.record.RecordBatch;
 import java.util.HashMap;

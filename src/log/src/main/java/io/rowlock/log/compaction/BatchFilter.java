@@ -1,8 +1,8 @@
 package io.rowlock.log.compaction;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.producer.ProducerLastBatch;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
 import java.util.HashSet;

@@ -1,7 +1,7 @@
 package io.rowlock.log.compaction;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.RecordBatch;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,14 +1,14 @@
 package io.rowlock.log.producer;
 
-import java.util.UUID;
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.producer.ProducerEntry.AppendedBatch;
+import io.rowlock.log.transaction.LinkBoundary;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +43,15 @@ public final class ProducerSnapshot {
     private ProducerSnapshot() {}
 
     /** The state in a snapshot. */
-    record Content(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated, @Nullable LinkBoundary boundary) {}
+    record Content(
+            Map<Long, ProducerEntry> producers,
+            List<UnreplicatedTransactions.Range> unreplicated,
+            @Nullable LinkBoundary boundary) {}
 
-    static byte[] encode(Map<Long, ProducerEntry> producers, List<UnreplicatedTransactions.Range> unreplicated, @Nullable LinkBoundary boundary) {
+    static byte[] encode(
+            Map<Long, ProducerEntry> producers,
+            List<UnreplicatedTransactions.Range> unreplicated,
+            @Nullable LinkBoundary boundary) {
         int earlier = producers.values().stream()
                 .mapToInt(entry -> entry.earlierBatches().size())
                 .sum();
@@ -53,7 +59,8 @@ public final class ProducerSnapshot {
                 + producers.size() * (ENTRY_BYTES + 1)
                 + 2
                 + earlier * EARLIER_BATCH_BYTES
-                + unreplicated.size() * RANGE_BYTES + (boundary == null ? 0 : BOUNDARY_BYTES));
+                + unreplicated.size() * RANGE_BYTES
+                + (boundary == null ? 0 : BOUNDARY_BYTES));
         bytes.putShort(VERSION).putInt(0).putInt(producers.size());
         producers.forEach((id, entry) -> {
             AppendedBatch last = entry.lastBatch();

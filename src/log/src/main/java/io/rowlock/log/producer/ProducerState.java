@@ -1,11 +1,11 @@
 package io.rowlock.log.producer;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.log.producer.ProducerEntry.AppendedBatch;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import java.util.ArrayDeque;

@@ -1,14 +1,14 @@
 package io.rowlock.log.transaction;
 
 import io.netty.buffer.ByteBuf;
-import java.nio.ByteBuffer;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.InvalidRecordsException;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
+import java.nio.ByteBuffer;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of the control batch that ends the history of a link's source in a log. It clears the producer state, because the

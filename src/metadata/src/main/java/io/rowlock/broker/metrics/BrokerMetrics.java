@@ -155,8 +155,8 @@ public final class BrokerMetrics {
             "rowlock_link_problems",
             "Problems that rowlock link status lists. Only the links' coordinator reports it",
             "link");
-    public static final Metric LINK_COPIED_BYTES =
-            Metric.counter("rowlock_link_copied_bytes_total", "Bytes that this node has copied from the source", "link");
+    public static final Metric LINK_COPIED_BYTES = Metric.counter(
+            "rowlock_link_copied_bytes_total", "Bytes that this node has copied from the source", "link");
     public static final Metric SHARE_SESSIONS = Metric.gauge("rowlock_share_sessions", "Open share sessions");
     public static final Metric SHARE_PARTITIONS =
             Metric.gauge("rowlock_share_partitions", "Share-partitions that this node leads and has in memory");

@@ -1,8 +1,5 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.ports.Clock;
-import io.rowlock.broker.link.spi.LinkPorts;
-import io.rowlock.broker.link.spi.LinkReportStore;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
@@ -12,6 +9,8 @@ import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.gateway.BrokerGateway;
+import io.rowlock.broker.link.spi.LinkPorts;
+import io.rowlock.broker.link.spi.LinkReportStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.security.PrincipalMappingRules;
@@ -22,6 +21,7 @@ import io.rowlock.node.link.SchemaCopier;
 import io.rowlock.node.link.SecuredSourceNetworks;
 import io.rowlock.node.registry.NodeRegistry;
 import io.rowlock.node.tls.ListenerCertificates;
+import io.rowlock.ports.Clock;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import jakarta.inject.Singleton;
@@ -41,7 +41,11 @@ public class BrokerEngine implements Engine {
     private volatile @Nullable RunningBroker broker;
     private volatile List<SourceSettings> outboxSources = List.of();
 
-    BrokerEngine(ListenerCertificates certificates, @DataSource("coordinator") AgroalDataSource outboxPool, NodeRegistry registry, LinkReportStore linkReports) {
+    BrokerEngine(
+            ListenerCertificates certificates,
+            @DataSource("coordinator") AgroalDataSource outboxPool,
+            NodeRegistry registry,
+            LinkReportStore linkReports) {
         this.registry = registry;
         this.linkReports = linkReports;
         this.outboxPool = outboxPool;

@@ -1,32 +1,32 @@
 package io.rowlock.node.link;
 
-import java.time.Duration;
-import io.rowlock.registry.rest.ExportJson;
-import java.io.IOException;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.link.LinkSettingNames;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.rowlock.registry.rules.RegistryException;
-import java.nio.charset.StandardCharsets;
-import io.rowlock.net.tls.TlsFailures;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Clock;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.registry.rest.ExportJson;
+import io.rowlock.registry.rules.RegistryException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends GET requests to the registry of a link's source. It follows no redirect, which would pass the login on. Its errors are
@@ -58,8 +58,9 @@ final class RegistryHttp {
     }
 
     private static String checked(String url) {
-        String problem = LinkSettingNames.REGISTRY_URL + " must be one http or https URL, without a login or a query. Put"
-                + " the login into " + LinkSettingNames.REGISTRY_LOGIN;
+        String problem =
+                LinkSettingNames.REGISTRY_URL + " must be one http or https URL, without a login or a query. Put"
+                        + " the login into " + LinkSettingNames.REGISTRY_LOGIN;
         try {
             URI uri = new URI(url.strip());
             if (!String.valueOf(uri.getScheme()).matches("https?")
@@ -110,7 +111,8 @@ final class RegistryHttp {
 
     private Optional<byte[]> body(String path) throws IOException {
         long start = clock.monotonicNanos();
-        HttpURLConnection http = (HttpURLConnection) URI.create(url + path).toURL().openConnection();
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(url + path).toURL().openConnection();
         if (tls != null && http instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(tls);
         }
@@ -125,7 +127,8 @@ final class RegistryHttp {
         }
         int status = http.getResponseCode();
         // Reading a body to its end lets the next request use the same connection.
-        try (InputStream in = status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
+        try (InputStream in =
+                status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
             byte[] body = in == null ? new byte[0] : read(in, path, start);
             if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw failure(path, "The registry responded with status " + status + advice(status));

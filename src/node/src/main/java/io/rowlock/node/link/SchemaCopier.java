@@ -1,42 +1,42 @@
 package io.rowlock.node.link;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.spi.MetadataCopier;
+import io.rowlock.node.link.SourceRegistry.Content;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.registry.SchemaRegistry;
 import io.rowlock.registry.rules.Decision;
 import io.rowlock.registry.rules.Export;
 import io.rowlock.registry.rules.ImportPlan;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.registry.rules.ImportPlan.Obstacle;
+import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.store.SettingsEntry;
+import io.rowlock.registry.store.StoreUnavailableException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.link.spi.MetadataCopier;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.registry.rules.RegistryException;
-import io.rowlock.registry.SchemaRegistry;
-import io.rowlock.registry.store.SettingsEntry;
-import io.rowlock.broker.link.source.SourceCluster;
-import io.rowlock.ports.async.Stages;
-import io.rowlock.registry.store.StoreUnavailableException;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import java.util.TreeMap;
-import io.rowlock.node.link.SourceRegistry.Content;
-import io.rowlock.ports.Clock;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.registry.rules.ImportPlan.Obstacle;
 import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Imports the schemas of a link's source with their ids. The registry takes no other change meanwhile, which could take an id. */
 public final class SchemaCopier implements MetadataCopier {
 
     private static final int FINDINGS_MAX = 100;
 
-    private static final String CONFLICT_ADVICE = " This registry has a conflicting schema. Remove " + LinkSettingNames.REGISTRY_URL
-            + " from the link, and resolve the conflict as docs/deploy/migrating-schemas.md describes.";
+    private static final String CONFLICT_ADVICE =
+            " This registry has a conflicting schema. Remove " + LinkSettingNames.REGISTRY_URL
+                    + " from the link, and resolve the conflict as docs/deploy/migrating-schemas.md describes.";
 
     private final SchemaRegistry registry;
     private final Supplier<MetadataImage> image;
@@ -97,12 +97,14 @@ public final class SchemaCopier implements MetadataCopier {
         List<LinkFinding> all = findings(content, plan);
         List<LinkFinding> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), FINDINGS_MAX)));
         if (all.size() > FINDINGS_MAX) {
-            shown.add(SourceSubject.finding(SettingsEntry.GLOBAL, "There are " + (all.size() - FINDINGS_MAX) + " more findings."));
+            shown.add(SourceSubject.finding(
+                    SettingsEntry.GLOBAL, "There are " + (all.size() - FINDINGS_MAX) + " more findings."));
         }
         if (content.unread() > 0) {
             shown.add(SourceSubject.finding(
                     SettingsEntry.GLOBAL,
-                    content.unread() + " subjects were not checked in time. The link's status will show their problems."));
+                    content.unread()
+                            + " subjects were not checked in time. The link's status will show their problems."));
         }
         return shown;
     }
@@ -119,7 +121,8 @@ public final class SchemaCopier implements MetadataCopier {
     }
 
     private static LinkFinding finding(Obstacle obstacle) {
-        return SourceSubject.finding(obstacle.subject(), obstacle.message() + (obstacle.conflict() ? CONFLICT_ADVICE : ""))
+        return SourceSubject.finding(
+                        obstacle.subject(), obstacle.message() + (obstacle.conflict() ? CONFLICT_ADVICE : ""))
                 .setBlocking(true);
     }
 
@@ -128,7 +131,10 @@ public final class SchemaCopier implements MetadataCopier {
         if (!imports(scope.link())) {
             return CompletableFuture.completedFuture(null);
         }
-        return source(scope).read().thenCompose(content -> copy(scope, content)).exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
+        return source(scope)
+                .read()
+                .thenCompose(content -> copy(scope, content))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
     }
 
     /** Ids are never reused, so an import cannot be undone. It therefore starts only if all of it can succeed. */
@@ -139,10 +145,12 @@ public final class SchemaCopier implements MetadataCopier {
         }
         Export export = export(scope, content);
         return plan(export).thenCompose(plan -> {
-            List<LinkFinding> blocking =
-                    findings(content, plan).stream().filter(LinkFinding::blocking).toList();
+            List<LinkFinding> blocking = findings(content, plan).stream()
+                    .filter(LinkFinding::blocking)
+                    .toList();
             if (!blocking.isEmpty()) {
-                throw LinkException.invalid("the import has stopped at " + blocking.get(0).subject() + ". "
+                throw LinkException.invalid("the import has stopped at "
+                        + blocking.get(0).subject() + ". "
                         + blocking.get(0).message()
                         + (blocking.size() > 1 ? " rowlock link check lists " + (blocking.size() - 1) + " more." : ""));
             }

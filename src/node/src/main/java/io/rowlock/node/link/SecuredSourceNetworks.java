@@ -1,13 +1,13 @@
 package io.rowlock.node.link;
 
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.broker.link.source.SourceNetworks;
-import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.client.SecuredNetwork;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.TcpPeerNetwork;
 import io.rowlock.ports.Clock;
 import io.vertx.core.Vertx;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reaches the sources of links with the client library's TLS and SASL. All links share one memory budget. Thread-safe. */
 public final class SecuredSourceNetworks implements SourceNetworks {

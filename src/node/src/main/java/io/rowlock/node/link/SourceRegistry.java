@@ -1,38 +1,38 @@
 package io.rowlock.node.link;
 
-import java.util.concurrent.CompletionException;
-import io.rowlock.registry.rules.Export;
-import io.rowlock.registry.rest.ExportJson;
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.HashMap;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.node.link.SourceSubject.Latest;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.WorkerPool;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.registry.rest.ExportJson;
+import io.rowlock.registry.rules.Export;
+import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.rules.RegistryLimits;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.rowlock.registry.rules.RegistryException;
-import io.rowlock.registry.rules.RegistryLimits;
 import java.util.Set;
-import io.rowlock.ports.async.Stages;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import io.rowlock.ports.WorkerPool;
-import io.rowlock.node.link.SourceSubject.Latest;
-import io.rowlock.ports.Clock;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the registry of one link, and remembers its content. Confluent's API has no feed of changes. Each read therefore lists the
@@ -110,7 +110,8 @@ final class SourceRegistry {
     }
 
     private static LinkException tooSlow() {
-        return LinkException.unavailable("the source's registry did not respond in time. Check its load, and the network");
+        return LinkException.unavailable(
+                "the source's registry did not respond in time. Check its load, and the network");
     }
 
     private RegistryHttp client() {
@@ -234,7 +235,8 @@ final class SourceRegistry {
             }
             try {
                 subjects.put(name, SourceSubject.read(http, name, known, version -> {
-                    if (before == null || before.versions().stream().noneMatch(old -> old.number() == version.number())) {
+                    if (before == null
+                            || before.versions().stream().noneMatch(old -> old.number() == version.number())) {
                         count(version);
                     }
                     read.put(version.number(), version);
@@ -278,7 +280,8 @@ final class SourceRegistry {
     }
 
     private static LinkException tooLarge() {
-        return LinkException.invalid("the source's registry has more than " + RegistryLimits.ENTRIES + " versions, or more than "
-                + 2L * RegistryLimits.TOTAL_SCHEMA_CHARS + " characters in them. Permanently delete unused subjects there");
+        return LinkException.invalid("the source's registry has more than " + RegistryLimits.ENTRIES
+                + " versions, or more than " + 2L * RegistryLimits.TOTAL_SCHEMA_CHARS
+                + " characters in them. Permanently delete unused subjects there");
     }
 }

@@ -1,23 +1,23 @@
 package io.rowlock.node.link;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.function.Consumer;
-import io.rowlock.registry.rules.Export;
-import io.rowlock.registry.rest.ExportJson;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.rowlock.registry.rules.RegistryException;
-import java.util.Set;
-import io.rowlock.registry.store.SettingsEntry;
-import java.nio.charset.StandardCharsets;
-import java.util.TreeSet;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.registry.rest.ExportJson;
+import io.rowlock.registry.rules.Export;
+import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.store.SettingsEntry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One subject of a source's registry, as it was last read.
@@ -91,7 +91,8 @@ record SourceSubject(String name, List<Export.Version> versions, Export.Config c
             admit.accept(version);
             return Optional.of(version);
         } catch (RegistryException e) {
-            findings.add(finding(name, "Cannot import version " + number + ". " + e.getMessage()).setBlocking(true));
+            findings.add(finding(name, "Cannot import version " + number + ". " + e.getMessage())
+                    .setBlocking(true));
             return Optional.empty();
         }
     }

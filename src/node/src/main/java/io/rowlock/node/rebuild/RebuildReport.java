@@ -77,7 +77,9 @@ final class RebuildReport {
 
     private static String linkState(TopicInfo topic) {
         LinkedTopic link = LinkedTopic.of(topic.configs());
-        return (link == null ? "" : ", link " + link.link() + " (" + link.state().label() + ")")
+        return (link == null
+                        ? ""
+                        : ", link " + link.link() + " (" + link.state().label() + ")")
                 + (LinkedTopic.isSealed(topic.configs()) ? ", sealed" : "");
     }
 

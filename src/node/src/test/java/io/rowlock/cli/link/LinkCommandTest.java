@@ -105,7 +105,11 @@ class LinkCommandTest extends OnOneNode {
         waiting.interrupt();
         assertThat(status("payments").column("topics", "state")).containsExactly("copying");
 
-        assertThat(command().typing("n").start("link failover payments").expect(1).err())
+        assertThat(command()
+                        .typing("n")
+                        .start("link failover payments")
+                        .expect(1)
+                        .err())
                 .contains("LAG-RECORDS", "Nothing was changed.");
         CommandRun failover = command().run("link failover payments --yes --json");
         assertThat(failover.json().getString("state")).isEqualTo("failed-over");
@@ -146,12 +150,15 @@ class LinkCommandTest extends OnOneNode {
         run("topic create taken");
 
         assertThat(run("link check -t free --source " + address())).containsPattern("BLOCKING-FINDINGS +0");
-        CommandRun check =
-                command().start("link check -t free,taken --source " + address()).expect(1);
+        CommandRun check = command()
+                .start("link check -t free,taken --source " + address())
+                .expect(1);
         assertThat(check.out()).containsPattern("true +topic taken ");
         assertThat(check.err()).contains("1 blocking finding.");
 
-        assertThat(command().run("link create taken -t taken --source " + address()).err())
+        assertThat(command()
+                        .run("link create taken -t taken --source " + address())
+                        .err())
                 .contains("Problem: topic taken: ");
         Wait.await("the problem is listed")
                 .untilAsserted(() -> assertThat(run("link status taken")).containsPattern("PROBLEM\ntopic taken "));

@@ -4,36 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CompletableFuture;
-import io.rowlock.registry.rules.Export;
-import io.rowlock.registry.rest.ExportJson;
-import java.util.HashMap;
-import io.rowlock.registry.rules.ImportPlan;
-import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import java.util.stream.IntStream;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.protocol.link.LinkSettingNames;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.registry.store.RegistryImage;
-import io.rowlock.registry.store.SchemaReference;
-import java.util.Set;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.spi.MetadataCopier.Scope;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
-import org.junit.jupiter.api.Test;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.registry.rest.ExportJson;
+import io.rowlock.registry.rules.Export;
+import io.rowlock.registry.rules.ImportPlan;
+import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.SchemaReference;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.wait.Wait;
-import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
-import io.rowlock.broker.link.spi.MetadataCopier.Scope;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.KeyCertOptions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 class SchemaCopierTest {
 
@@ -46,7 +46,9 @@ class SchemaCopierTest {
     private final SchemaCopier copier = SchemaCopier.attachTo(
             target.registry, () -> MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0))), new SystemClock());
     private final SourceCluster brokers = new SourceCluster(
-            (host, port, limit) -> CompletableFuture.failedFuture(new AssertionError("No broker is needed")), "source:1", null);
+            (host, port, limit) -> CompletableFuture.failedFuture(new AssertionError("No broker is needed")),
+            "source:1",
+            null);
     private final Map<String, String> settings = new HashMap<>(Map.of(LinkSettingNames.REGISTRY_URL, source.url()));
 
     SchemaCopierTest() throws Exception {}
@@ -62,8 +64,11 @@ class SchemaCopierTest {
     void importsWithIdsAndFollowsChanges() {
         change("PUT", "/mode", new JsonObject().put("mode", "IMPORT"));
         register("money", record("Money", "int").put("id", 70).put("version", 4));
-        register("a%2Fb%20c", record("Order", "Money").put("id", 7).put(
-                "references", SchemaReference.toJson(List.of(new SchemaReference("Money", "money", 4)))));
+        register(
+                "a%2Fb%20c",
+                record("Order", "Money")
+                        .put("id", 7)
+                        .put("references", SchemaReference.toJson(List.of(new SchemaReference("Money", "money", 4)))));
         change("PUT", "/mode", new JsonObject().put("mode", "READWRITE"));
         change("PUT", "/config", new JsonObject().put("compatibility", "NONE"));
         change("PUT", "/config/money", new JsonObject().put("compatibility", "FULL"));
@@ -88,10 +93,13 @@ class SchemaCopierTest {
     void anUnchangedRegistryCostsFewRequestsAndNoWrite() {
         // These subjects need several transactions, and several pages of the list.
         List<Export.Version> versions = IntStream.rangeClosed(1, 210)
-                .mapToObj(id -> ExportJson.version("s" + id, 1, record("R" + id, "int").put("id", id)))
+                .mapToObj(id ->
+                        ExportJson.version("s" + id, 1, record("R" + id, "int").put("id", id)))
                 .toList();
-        Wait.until("the source is filled", () -> !Wait.result(source.registry.write(
-                image -> ImportPlan.nextBatch(image, new Export(versions, Map.of()), source.registry.newDeadline()))));
+        Wait.until(
+                "the source is filled",
+                () -> !Wait.result(source.registry.write(image ->
+                        ImportPlan.nextBatch(image, new Export(versions, Map.of()), source.registry.newDeadline()))));
         copy();
         assertSame(ALL);
 
@@ -105,7 +113,8 @@ class SchemaCopierTest {
         copy();
         assertSame(ALL);
 
-        source.overrides.put("/schemas", context -> context.response().setStatusCode(404).end());
+        source.overrides.put(
+                "/schemas", context -> context.response().setStatusCode(404).end());
         register("s98", record("R98", "long"));
         copy();
         assertSame("/subjects/s98/versions/2");
@@ -115,7 +124,8 @@ class SchemaCopierTest {
     void theRegistryRejectsChangesUntilThePromotion() {
         register("orders", record("Order", "int"));
         copy();
-        assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "int"))).startsWith("200");
+        assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "int")))
+                .startsWith("200");
         assertThat(List.of(
                         target.send("POST", "/subjects/orders/versions", record("Order", "long")),
                         target.send("DELETE", "/subjects/orders", new JsonObject()),
@@ -125,17 +135,22 @@ class SchemaCopierTest {
         register("late", record("Late", "int"));
         save(Mode.PROMOTED);
         Wait.result(copier.copy(scope()));
-        assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "long"))).contains("\"id\":2");
+        assertThat(target.send("POST", "/subjects/orders/versions", record("Order", "long")))
+                .contains("\"id\":2");
     }
 
     @Test
     void anIdConflictImportsNothing() {
-        assertThat(target.send("POST", "/subjects/orders/versions", record("Local", "int"))).startsWith("200");
+        assertThat(target.send("POST", "/subjects/orders/versions", record("Local", "int")))
+                .startsWith("200");
         register("orders", record("Order", "int"));
         register("other", record("Other", "int"));
 
-        assertThat(check()).extracting(LinkFinding::blocking, LinkFinding::subject).containsExactly(tuple(true, "subject orders"));
-        assertThatThrownBy(this::copy).hasMessageContainingAll("id 1 was given to another schema", "migrating-schemas.md");
+        assertThat(check())
+                .extracting(LinkFinding::blocking, LinkFinding::subject)
+                .containsExactly(tuple(true, "subject orders"));
+        assertThatThrownBy(this::copy)
+                .hasMessageContainingAll("id 1 was given to another schema", "migrating-schemas.md");
         assertThat(target.get("/subjects")).doesNotContain("other");
     }
 
@@ -145,13 +160,19 @@ class SchemaCopierTest {
         register("tagged", record("B", "int"));
         JsonObject set = new JsonObject().put("any", "value");
         respond("/subjects", "[\"rules\",\"tagged\",\":.staging:orders\"]");
-        respond("/subjects/rules/versions/1", record("A", "int").put("id", 1).put("ruleSet", set).encode());
-        respond("/subjects/tagged/versions/1", record("B", "int").put("id", 2).put("metadata", set).encode());
+        respond(
+                "/subjects/rules/versions/1",
+                record("A", "int").put("id", 1).put("ruleSet", set).encode());
+        respond(
+                "/subjects/tagged/versions/1",
+                record("B", "int").put("id", 2).put("metadata", set).encode());
 
         assertThat(check())
                 .extracting(LinkFinding::blocking, LinkFinding::subject)
                 .containsExactly(
-                        tuple(true, "subject rules"), tuple(false, "subject :.staging:orders"), tuple(false, "subject tagged"));
+                        tuple(true, "subject rules"),
+                        tuple(false, "subject :.staging:orders"),
+                        tuple(false, "subject tagged"));
         assertThatThrownBy(this::copy).hasMessageContaining("It has rules");
     }
 
@@ -164,7 +185,8 @@ class SchemaCopierTest {
         respond("/subjects", "<html>private</html>");
         assertThatThrownBy(this::copy).hasMessageContaining("not the JSON").hasMessageNotContaining("private");
 
-        source.overrides.put("/subjects", context -> context.end(Buffer.buffer(new byte[RegistryHttp.RESPONSE_BYTES_MAX + 1])));
+        source.overrides.put(
+                "/subjects", context -> context.end(Buffer.buffer(new byte[RegistryHttp.RESPONSE_BYTES_MAX + 1])));
         assertThatThrownBy(this::copy).hasMessageContaining("more than " + RegistryHttp.RESPONSE_BYTES_MAX + " bytes");
 
         settings.put(LinkSettingNames.REGISTRY_URL, source.url().replace("//", "//user:private@"));
@@ -176,16 +198,22 @@ class SchemaCopierTest {
         TestCertificate authority = TestCertificate.authority("CN=authority");
         HttpServerOptions tls = new HttpServerOptions()
                 .setSsl(true)
-                .setKeyCertOptions(KeyCertOptions.wrap(authority.issue("CN=registry").keyManagers()));
+                .setKeyCertOptions(
+                        KeyCertOptions.wrap(authority.issue("CN=registry").keyManagers()));
         try (ServedRegistry secured = new ServedRegistry(vertx, tls)) {
-            secured.overrides.put("/subjects", context -> context.response()
-                    .setStatusCode("Basic YTpi".equals(context.request().getHeader("Authorization")) ? 200 : 401)
-                    .end("[]"));
+            secured.overrides.put(
+                    "/subjects",
+                    context -> context.response()
+                            .setStatusCode(
+                                    "Basic YTpi".equals(context.request().getHeader("Authorization")) ? 200 : 401)
+                            .end("[]"));
             settings.put(LinkSettingNames.REGISTRY_URL, secured.url());
             assertThatThrownBy(this::copy).hasMessageContaining("not signed by an authority");
             settings.put(LinkSettingNames.REGISTRY_CERTIFICATES, authority.certificatePem());
             settings.put(LinkSettingNames.REGISTRY_LOGIN, "a:mistyped");
-            assertThatThrownBy(this::copy).hasMessageContaining("401. Check the login").hasMessageNotContaining("mistyped");
+            assertThatThrownBy(this::copy)
+                    .hasMessageContaining("401. Check the login")
+                    .hasMessageNotContaining("mistyped");
             settings.put(LinkSettingNames.REGISTRY_LOGIN, "a:b");
             assertThat(check()).isEmpty();
         }
@@ -215,7 +243,8 @@ class SchemaCopierTest {
     }
 
     private Scope scope() {
-        return new Scope(new LinkDefinition("kafka", Mode.RUNNING, "", settings), brokers, any -> true, Set.of(), any -> true);
+        return new Scope(
+                new LinkDefinition("kafka", Mode.RUNNING, "", settings), brokers, any -> true, Set.of(), any -> true);
     }
 
     private void save(Mode mode) {

@@ -4,30 +4,30 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.protocol.ApiKey;
+import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.BrokerInProcess;
-import java.time.Duration;
-import java.util.HashMap;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import java.util.List;
-import io.rowlock.broker.security.ListenerSecurity;
-import java.util.Map;
-import io.rowlock.protocol.message.MetadataRequest;
-import io.rowlock.protocol.message.MetadataResponse;
-import java.nio.file.Path;
-import io.rowlock.net.peer.PeerConnection;
-import io.rowlock.broker.security.sasl.SaslBroker;
-import io.rowlock.broker.security.SecurityProtocol;
-import io.rowlock.net.tls.ServerTls;
 import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.security.ListenerSecurity;
+import io.rowlock.broker.security.SecurityProtocol;
+import io.rowlock.broker.security.sasl.SaslBroker;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.tls.ServerTls;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
-import org.junit.jupiter.api.Test;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.MetadataRequest;
+import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.wait.Wait;
-import io.netty.handler.ssl.ClientAuth;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SecuredSourceNetworksTest {
@@ -77,7 +77,8 @@ class SecuredSourceNetworksTest {
             assertFails(broker.port(), Map.of(), "may require TLS");
             assertFails(broker.port(), settings, "not signed by an authority in the trust store");
             settings.put("ssl.truststore.certificates", authority.certificatePem());
-            assertThatThrownBy(() -> metadata(broker.port(), settings)).hasMessageFindingMatch("TLS handshake|client certificate");
+            assertThatThrownBy(() -> metadata(broker.port(), settings))
+                    .hasMessageFindingMatch("TLS handshake|client certificate");
             settings.put("ssl.keystore.certificate.chain", client.certificatePem());
             settings.put("ssl.keystore.key", client.keyPem());
             assertServed(broker.port(), settings);
@@ -90,7 +91,9 @@ class SecuredSourceNetworksTest {
         assertRejected("ssl.truststore.location", file, "names a file");
         assertRejected("ssl.keystore.location", file, "names a file");
         assertRejected(
-                "sasl.jaas.config", "OAuthBearerLoginModule required ssl.truststore.location=\"" + file + "\";", "names a file");
+                "sasl.jaas.config",
+                "OAuthBearerLoginModule required ssl.truststore.location=\"" + file + "\";",
+                "names a file");
         assertRejected("sasl.oauthbearer.token.endpoint.url", "file:" + file, "http or https URL");
         assertRejected("sasl.login.callback.handler.class", "com.example.Handler", "supports only");
         assertRejected("ssl.engine.factory.class", "com.example.Factory", "not supported");
@@ -105,14 +108,19 @@ class SecuredSourceNetworksTest {
                 "sasl.oauthbearer.client.credentials.client.secret", "secret"));
         assertThat(networks.open(settings)).isNotNull();
         settings.put(name, value);
-        assertThatIllegalArgumentException().isThrownBy(() -> networks.open(settings)).withMessageContaining(cause);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> networks.open(settings))
+                .withMessageContaining(cause);
     }
 
     private static Map<String, String> login(String mechanism, String password) {
         return Map.of(
-                "security.protocol", "SASL_PLAINTEXT",
-                "sasl.mechanism", mechanism,
-                "sasl.jaas.config", "PlainLoginModule required username=\"link\" password=\"" + password + "\";");
+                "security.protocol",
+                "SASL_PLAINTEXT",
+                "sasl.mechanism",
+                mechanism,
+                "sasl.jaas.config",
+                "PlainLoginModule required username=\"link\" password=\"" + password + "\";");
     }
 
     private void assertServed(int port, Map<String, String> security) {
@@ -120,7 +128,9 @@ class SecuredSourceNetworksTest {
     }
 
     private void assertFails(int port, Map<String, String> security, String cause) {
-        assertThatThrownBy(() -> metadata(port, security)).hasMessageContaining(cause).hasMessageNotContaining("mistyped");
+        assertThatThrownBy(() -> metadata(port, security))
+                .hasMessageContaining(cause)
+                .hasMessageNotContaining("mistyped");
     }
 
     private MetadataResponse metadata(int port, Map<String, String> security) {

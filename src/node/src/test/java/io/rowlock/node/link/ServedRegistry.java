@@ -1,19 +1,15 @@
 package io.rowlock.node.link;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.List;
-import io.rowlock.registry.store.LocalRegistryStore;
-import java.util.Map;
-import io.rowlock.registry.rules.RegistryAccess;
-import io.rowlock.registry.store.RegistryImage;
-import io.rowlock.registry.store.RegistryReplica;
-import io.rowlock.registry.rest.RestApi;
-import io.rowlock.registry.SchemaRegistry;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.registry.SchemaRegistry;
+import io.rowlock.registry.rest.RestApi;
+import io.rowlock.registry.rules.RegistryAccess;
+import io.rowlock.registry.store.LocalRegistryStore;
+import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.RegistryReplica;
 import io.rowlock.testkit.wait.Wait;
-import io.rowlock.ports.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;
@@ -25,7 +21,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** A registry in this process, whose responses a test can replace. */
 final class ServedRegistry implements AutoCloseable {
@@ -41,15 +41,18 @@ final class ServedRegistry implements AutoCloseable {
     private final SystemScheduler scheduler = new SystemScheduler("registry-timer", failure -> {
         throw new AssertionError(failure);
     });
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String url;
 
     ServedRegistry(Vertx vertx, HttpServerOptions options) throws IOException {
         Clock clock = new SystemClock();
-        RegistryReplica replica = new RegistryReplica(new LocalRegistryStore(null), clock, RegistryImage.EMPTY, image -> {});
+        RegistryReplica replica =
+                new RegistryReplica(new LocalRegistryStore(null), clock, RegistryImage.EMPTY, image -> {});
         replica.refresh();
         registry = new SchemaRegistry(replica, clock, scheduler);
-        Router routes = new RestApi(registry).createRouter(vertx, context -> RegistryAccess.UNRESTRICTED, RoutingContext::end);
+        Router routes =
+                new RestApi(registry).createRouter(vertx, context -> RegistryAccess.UNRESTRICTED, RoutingContext::end);
         Router root = Router.router(vertx);
         root.route().handler(BodyHandler.create(false));
         root.route(RestApi.PATH + "*").handler(context -> {
@@ -57,7 +60,10 @@ final class ServedRegistry implements AutoCloseable {
             requests.add(path);
             overrides.getOrDefault(path, routes::handleContext).accept(context);
         });
-        int port = Wait.result(vertx.createHttpServer(options).requestHandler(root).listen(0, "127.0.0.1").toCompletionStage())
+        int port = Wait.result(vertx.createHttpServer(options)
+                        .requestHandler(root)
+                        .listen(0, "127.0.0.1")
+                        .toCompletionStage())
                 .actualPort();
         url = (options.isSsl() ? "https" : "http") + "://127.0.0.1:" + port + RestApi.PATH;
     }

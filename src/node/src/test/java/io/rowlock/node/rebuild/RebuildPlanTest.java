@@ -53,12 +53,18 @@ class RebuildPlanTest {
         MetadataEntries entries = MetadataEntries.of(Map.of(
                 "link", Map.of(List.of("dr"), List.of("paused", "primary", "sasl.jaas.config", "the-password"))));
         MetadataImage snapshot = MetadataSnapshot.decode(MetadataSnapshot.encode(MetadataSnapshot.image(
-                CLUSTER, 10, List.of(topic(ORDERS, "orders", configs, List.of(List.of(1)))), Samples.OVERRIDES, entries)));
+                CLUSTER,
+                10,
+                List.of(topic(ORDERS, "orders", configs, List.of(List.of(1)))),
+                Samples.OVERRIDES,
+                entries)));
         for (boolean current : List.of(true, false)) {
             Inventory node = node(1, mark(11), snapshot, current, orders(0));
             MetadataImage image = plan(DEFAULTS, node).image(CLUSTER);
             assertThat(LinkDefinition.in(image)).isEqualTo(LinkDefinition.in(snapshot));
-            assertThat(image.topics()).map(topic -> LinkedTopic.of(topic.configs())).containsExactly(LinkedTopic.of(configs));
+            assertThat(image.topics())
+                    .map(topic -> LinkedTopic.of(topic.configs()))
+                    .containsExactly(LinkedTopic.of(configs));
             assertThat(dryRun(DEFAULTS, node))
                     .contains("segment.ms=60000, link dr (copying)", "dr: paused, source cluster primary")
                     .doesNotContain("rowlock.link", "the-password");

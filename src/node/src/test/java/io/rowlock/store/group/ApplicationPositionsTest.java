@@ -105,7 +105,8 @@ class ApplicationPositionsTest extends ConsumeContract {
     @Test
     void aMoveNeedsABoundaryForEachPosition() {
         query("SELECT rowlock.consume('g', 't', 1, 2)");
-        for (String boundaries : List.of("NULL", "'{}'", "'{1,NULL}'", "'{1,-1}'", "'{{1},{2}}'", "'[0:1]={1,2}'", "'{5}'")) {
+        for (String boundaries :
+                List.of("NULL", "'{}'", "'{1,NULL}'", "'{1,-1}'", "'{{1},{2}}'", "'[0:1]={1,2}'", "'{5}'")) {
             assertThatThrownBy(() -> move(boundaries)).as(boundaries).hasMessageStartingWith("22023");
         }
         assertThat(move("'{5,0}'")).isEqualTo("g 1 3 0");

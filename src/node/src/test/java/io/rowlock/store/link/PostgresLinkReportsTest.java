@@ -93,7 +93,8 @@ class PostgresLinkReportsTest {
     private List<String> rows(String columns, String view) throws SQLException {
         return Sql.inAutoCommit(
                 dataSource,
-                sql -> sql.list("SELECT ROW(" + columns + ")::text FROM rowlock." + view + " AS v", row -> row.getString(1)));
+                sql -> sql.list(
+                        "SELECT ROW(" + columns + ")::text FROM rowlock." + view + " AS v", row -> row.getString(1)));
     }
 
     @Test
@@ -108,7 +109,8 @@ class PostgresLinkReportsTest {
         assertThat(rows(
                         "topic, partition, source_end, copied_end, lag_records, boundary, aborted_producers, length(problem)",
                         "v_link_partitions"))
-                .containsExactly("(orders,0,10,7,3,,{},)", "(orders,1,,,0,,{},14)", "(payments,0,25,20,5,22,\"{4,6}\",)");
+                .containsExactly(
+                        "(orders,0,10,7,3,,{},)", "(orders,1,,,0,,{},14)", "(payments,0,25,20,5,22,\"{4,6}\",)");
     }
 
     @Test
@@ -167,8 +169,9 @@ class PostgresLinkReportsTest {
         try (Connection election = dataSource.getConnection()) {
             election.setAutoCommit(false);
             new Sql(election)
-                    .executeUnprepared("SET LOCAL idle_in_transaction_session_timeout = 0;"
-                            + " LOCK rowlock.cluster, rowlock.topic, rowlock.topic_partition, rowlock.entry IN EXCLUSIVE MODE");
+                    .executeUnprepared(
+                            "SET LOCAL idle_in_transaction_session_timeout = 0;"
+                                    + " LOCK rowlock.cluster, rowlock.topic, rowlock.topic_partition, rowlock.entry IN EXCLUSIVE MODE");
             Wait.result(reports.write(status(0)));
             election.rollback();
         }

@@ -1,19 +1,19 @@
 package io.rowlock.registry.rest;
 
 import io.rowlock.registry.rules.Export;
-import java.io.IOException;
-import java.util.List;
-import java.util.Optional;
 import io.rowlock.registry.rules.RegistryError;
 import io.rowlock.registry.rules.RegistryException;
-import io.rowlock.registry.store.SchemaDefinition;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import io.rowlock.registry.store.CompatibilityLevel;
+import io.rowlock.registry.store.SchemaDefinition;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads the responses of another registry. The methods throw a {@link RegistryException} for one that cannot be imported. */
 public final class ExportJson {
@@ -34,7 +34,10 @@ public final class ExportJson {
         } catch (DecodeException | IOException | RegistryException mayQuoteTheResponse) {
             throw invalid.get();
         }
-        return Optional.ofNullable(json).filter(type::isInstance).map(type::cast).orElseThrow(invalid);
+        return Optional.ofNullable(json)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .orElseThrow(invalid);
     }
 
     /** Validates a subject, and removes the prefix of the default context. */
@@ -59,7 +62,10 @@ public final class ExportJson {
     public static Export.Config config(JsonObject json) {
         Body body = new Body(json);
         return new Export.Config(
-                body.constant("compatibilityLevel", CompatibilityLevel.values(), RegistryError.INVALID_COMPATIBILITY_LEVEL)
+                body.constant(
+                                "compatibilityLevel",
+                                CompatibilityLevel.values(),
+                                RegistryError.INVALID_COMPATIBILITY_LEVEL)
                         .orElse(null),
                 body.get("normalize", Boolean.class, "true or false").orElse(null));
     }

@@ -1,12 +1,12 @@
 package io.rowlock.registry.rules;
 
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import io.rowlock.registry.store.CompatibilityLevel;
 import io.rowlock.registry.store.SchemaDefinition;
 import io.rowlock.registry.store.SettingsEntry;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
-import io.rowlock.registry.store.CompatibilityLevel;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of another registry.
@@ -24,7 +24,8 @@ public record Export(List<Version> versions, Map<String, Config> configs) {
     }
 
     /** A null value is not set. */
-    public record Config(@Nullable CompatibilityLevel level, @Nullable Boolean normalize) {
+    public record Config(
+            @Nullable CompatibilityLevel level, @Nullable Boolean normalize) {
 
         public static final Config UNSET = new Config(null, null);
     }

@@ -1,16 +1,16 @@
 package io.rowlock.registry.rules;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import io.rowlock.registry.store.RegistryEntry;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SchemaEntry;
 import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.registry.store.VersionEntry.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Decides how to add an {@link Export} to an image, with the rules of the mode {@code IMPORT}. It never deletes permanently, and
@@ -58,7 +58,8 @@ public final class ImportPlan {
         ImportPlan plan = new ImportPlan(image, export, deadline, true);
         if (!plan.obstacles.isEmpty()) {
             Obstacle first = plan.obstacles.get(0);
-            throw RegistryError.OPERATION_NOT_PERMITTED.exception("Subject '" + first.subject() + "': " + first.message());
+            throw RegistryError.OPERATION_NOT_PERMITTED.exception(
+                    "Subject '" + first.subject() + "': " + first.message());
         }
         // A later version may have replaced the entry of a schema, by giving it a GUID.
         List<RegistryEntry> latest = plan.changes.stream()

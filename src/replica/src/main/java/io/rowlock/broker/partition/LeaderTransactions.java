@@ -1,8 +1,8 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.log.AppendOrigin;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
+import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.ErrorCode;
@@ -75,7 +75,8 @@ final class LeaderTransactions {
     /** See {@link PartitionTransactions#writeMarker}. */
     void writeMarker(TransactionMarker marker, long deadlineNanos, Consumer<ErrorCode> completion) {
         if (!marker.commit() && partition.linkedLog().isReadOnly()) {
-            // A local transaction has no records here, and its marker would take an offset of the source. A commit is not confirmed
+            // A local transaction has no records here, and its marker would take an offset of the source. A commit is
+            // not confirmed
             // this way, because a newer leader may have written the boundary and accepted records.
             completion.accept(ErrorCode.NONE);
             return;

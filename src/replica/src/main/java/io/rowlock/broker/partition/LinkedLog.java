@@ -1,22 +1,22 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.log.producer.ActiveProducer;
-import io.rowlock.log.AppendOrigin;
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.log.AppendOrigin;
+import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.record.RecordBatch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.time.Duration;
-import io.rowlock.log.transaction.EndTransactionMarker;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.log.transaction.LinkBoundary;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.protocol.record.RecordBatch;
-import java.util.UUID;
-import io.netty.buffer.Unpooled;
 
 /**
  * A link's access to the leader's log of a partition. It also decides when that log is read-only for everybody else.
@@ -82,7 +82,8 @@ public final class LinkedLog {
         if (partition.settings().sealed() && append.origin() == AppendOrigin.CLIENT) {
             append.reject(
                     ErrorCode.POLICY_VIOLATION,
-                    "topic " + topic + " is sealed for a move to another cluster. Produce there, or run rowlock link unseal");
+                    "topic " + topic
+                            + " is sealed for a move to another cluster. Produce there, or run rowlock link unseal");
             return true;
         }
         return false;
@@ -155,8 +156,9 @@ public final class LinkedLog {
         long offset = log.endOffset();
         List<ByteBuf> batches = new ArrayList<>();
         for (ActiveProducer producer : open) {
-            RecordBatch marker = new RecordBatch(new EndTransactionMarker(false, Math.max(0, producer.coordinatorEpoch()))
-                    .toBatch(producer.producerId(), producer.epoch(), now));
+            RecordBatch marker =
+                    new RecordBatch(new EndTransactionMarker(false, Math.max(0, producer.coordinatorEpoch()))
+                            .toBatch(producer.producerId(), producer.epoch(), now));
             marker.setBaseOffset(offset++);
             marker.setPartitionLeaderEpoch(leaderEpoch);
             batches.add(marker.buffer());

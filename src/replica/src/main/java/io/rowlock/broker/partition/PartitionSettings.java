@@ -26,4 +26,6 @@ public record PartitionSettings(
         int minInSyncReplicas,
         FlushPolicy flushPolicy,
         LogConfig log,
-        @Nullable CompactionConfig compaction, @Nullable LinkedTopic link, boolean sealed) {}
+        @Nullable CompactionConfig compaction,
+        @Nullable LinkedTopic link,
+        boolean sealed) {}

@@ -1,6 +1,5 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.log.transaction.LinkBoundary;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -13,6 +12,7 @@ import io.rowlock.log.StageResult;
 import io.rowlock.log.SyncRequest;
 import io.rowlock.log.TruncationPostponedException;
 import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
 import java.util.List;

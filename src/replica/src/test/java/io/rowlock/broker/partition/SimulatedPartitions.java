@@ -204,7 +204,9 @@ public final class SimulatedPartitions {
                             minInSyncReplicas,
                             policy,
                             logConfig(),
-                            compaction, null, false);
+                            compaction,
+                            null,
+                            false);
                 });
         LogCleaner freshCleaner = new LogCleaner(
                 fresh, logs, files, () -> cleanerSettings, clock, scheduler, cleanerRandom, cleanerTasks::add);

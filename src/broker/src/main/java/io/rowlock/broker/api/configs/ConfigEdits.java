@@ -1,8 +1,8 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision;
 import io.rowlock.broker.cluster.store.ConfigChange.Decision.Reject;
@@ -53,7 +53,8 @@ final class ConfigEdits {
             try {
                 next.replaceAll(TopicConfigs::accept);
                 TopicSettings.checkConsistency(next, staticSettings.withUsable(overrides, self, unusable -> {}));
-                return new Replace(LinkedTopic.withSettings(current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));
+                return new Replace(LinkedTopic.withSettings(
+                        current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }

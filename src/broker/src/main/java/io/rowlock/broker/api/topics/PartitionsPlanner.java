@@ -1,10 +1,10 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;

@@ -1,35 +1,35 @@
 package io.rowlock.broker.link.acl;
 
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
+import io.rowlock.broker.cluster.store.MetadataStore;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.MetadataCopier;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.CopiedAcls;
+import io.rowlock.broker.security.sasl.ScramUsers;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.ArrayList;
-import io.rowlock.broker.cluster.security.AuthorizationMode;
-import java.util.stream.Collectors;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.security.acl.CopiedAcls;
-import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashSet;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.link.LinkSettingNames;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import io.rowlock.broker.link.spi.MetadataCopier;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.store.MetadataStore;
 import java.util.function.Predicate;
-import io.rowlock.protocol.acl.ResourceType;
-import io.rowlock.broker.security.sasl.ScramUsers;
-import java.util.Set;
-import io.rowlock.ports.async.Stages;
-import java.util.stream.Stream;
 import java.util.function.Supplier;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Keeps a link's ACLs equal to those of its source. It replaces them in one transaction, because a missing DENY grants access. */
 public final class AclCopier implements MetadataCopier {
@@ -69,7 +69,8 @@ public final class AclCopier implements MetadataCopier {
     private CompletionStage<List<LinkFinding>> checkAcls(Scope scope) {
         return AclReader.read(scope)
                 .thenApply(selection -> selection.map(this::findings).orElse(List.of()))
-                .exceptionally(failure -> List.of(finding(LinkException.describe(failure)).setBlocking(true)));
+                .exceptionally(failure ->
+                        List.of(finding(LinkException.describe(failure)).setBlocking(true)));
     }
 
     private List<LinkFinding> findings(AclSelection selection) {
@@ -82,8 +83,9 @@ public final class AclCopier implements MetadataCopier {
             findings.add(finding(selection.findings().size() - FINDINGS_MAX + " more ACLs are not copied."));
         }
         if (selection.sourceHasAcls() && !AuthorizationMode.isEnforced(image.get())) {
-            findings.add(finding("The source has ACLs, but this cluster enforces none, because no listener authenticates."
-                    + " Every client can read the copies. See docs/security/secure-a-cluster.md."));
+            findings.add(
+                    finding("The source has ACLs, but this cluster enforces none, because no listener authenticates."
+                            + " Every client can read the copies. See docs/security/secure-a-cluster.md."));
         }
         return findings;
     }
@@ -104,7 +106,8 @@ public final class AclCopier implements MetadataCopier {
     }
 
     private static boolean copiesAcls(LinkDefinition link) {
-        return link.mode().followsSource() && !"false".equalsIgnoreCase(link.settings().get(LinkSettingNames.COPY_ACLS));
+        return link.mode().followsSource()
+                && !"false".equalsIgnoreCase(link.settings().get(LinkSettingNames.COPY_ACLS));
     }
 
     private CompletionStage<Void> store(Scope scope, AclSelection selection) {

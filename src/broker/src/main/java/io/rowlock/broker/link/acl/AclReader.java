@@ -1,25 +1,25 @@
 package io.rowlock.broker.link.acl;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.protocol.message.DescribeAclsRequest;
-import io.rowlock.protocol.message.DescribeAclsResponse;
-import io.rowlock.protocol.ErrorCode;
 import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.link.LinkSettingNames;
-import java.util.List;
-import io.rowlock.protocol.message.ListGroupsRequest;
-import io.rowlock.protocol.message.ListGroupsResponse;
-import java.util.Optional;
-import io.rowlock.protocol.acl.ResourceType;
-import java.util.Set;
 import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.broker.link.source.SourceRequest;
-import io.rowlock.ports.async.Stages;
-import java.util.stream.Stream;
 import io.rowlock.broker.link.spi.MetadataCopier.Scope;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.DescribeAclsRequest;
+import io.rowlock.protocol.message.DescribeAclsResponse;
+import io.rowlock.protocol.message.ListGroupsRequest;
+import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads a source's ACLs, and the groups that their prefixes may apply to. */
 final class AclReader {
@@ -74,11 +74,13 @@ final class AclReader {
             return CompletableFuture.completedFuture(Set.of());
         }
         SourceCluster source = scope.source();
-        SourceRequest<ListGroupsResponse> list = SourceRequest.of(new ListGroupsRequest(), 0, 4, ListGroupsResponse.class);
+        SourceRequest<ListGroupsResponse> list =
+                SourceRequest.of(new ListGroupsRequest(), 0, 4, ListGroupsResponse.class);
         String named = scope.link().settings().getOrDefault(LinkSettingNames.GROUPS, "");
         return source.metadata(List.of())
                 .thenCompose(learned -> Stages.forEach(source.brokers(), broker -> source.send(broker, list)))
-                .thenApply(responses -> Stream.concat(named.lines(), responses.stream().flatMap(AclReader::groups))
+                .thenApply(responses -> Stream.concat(
+                                named.lines(), responses.stream().flatMap(AclReader::groups))
                         .filter(scope.groups())
                         .collect(Collectors.toSet()));
     }

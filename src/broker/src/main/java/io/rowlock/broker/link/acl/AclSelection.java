@@ -1,16 +1,16 @@
 package io.rowlock.broker.link.acl;
 
+import io.rowlock.broker.link.spi.MetadataCopier.Scope;
 import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.ArrayList;
 import java.util.HashSet;
-import io.rowlock.protocol.link.LinkSettingNames;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
-import io.rowlock.protocol.acl.ResourceType;
 import java.util.Set;
-import io.rowlock.broker.link.spi.MetadataCopier.Scope;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.util.function.Predicate;
 
 /** Decides which of a source's ACLs a link copies, and what it reports about the others. */
 final class AclSelection {
@@ -75,7 +75,10 @@ final class AclSelection {
         ResourceType type = acl.type();
         String problem = acl.problem();
         if (type == ResourceType.CLUSTER) {
-            report(acl, false, "A link does not copy rights on the cluster. If this cluster needs the ACL, use rowlock acl create.");
+            report(
+                    acl,
+                    false,
+                    "A link does not copy rights on the cluster. If this cluster needs the ACL, use rowlock acl create.");
         } else if (type == ResourceType.DELEGATION_TOKEN || type == ResourceType.USER) {
             report(acl, false, "It is not copied, because Rowlock has no delegation tokens.");
         } else if (acl.stopsAllWrites()) {
@@ -88,12 +91,14 @@ final class AclSelection {
             report(
                     acl,
                     true,
-                    problem + " Without this DENY the other ACLs could grant too much, so none is copied. Replace it in the"
+                    problem
+                            + " Without this DENY the other ACLs could grant too much, so none is copied. Replace it in the"
                             + " source, or set " + LinkSettingNames.COPY_ACLS + "=false and create the ACLs yourself.");
         }
     }
 
     private void report(SourceAcl acl, boolean blocking, String message) {
-        findings.add(new LinkFinding().setBlocking(blocking).setSubject("ACL " + acl).setMessage(message));
+        findings.add(
+                new LinkFinding().setBlocking(blocking).setSubject("ACL " + acl).setMessage(message));
     }
 }

@@ -1,16 +1,16 @@
 package io.rowlock.broker.link.acl;
 
+import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.protocol.acl.AclOperation;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
-import io.rowlock.broker.security.Principal;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.DescribeAclsResponse.AclDescription;
 import io.rowlock.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import java.util.Arrays;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** An ACL as the source describes it. It may use codes or principals that Rowlock does not have. */
 record SourceAcl(DescribeAclsResource resource, AclDescription entry) {

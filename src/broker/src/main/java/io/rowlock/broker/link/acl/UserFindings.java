@@ -1,22 +1,22 @@
 package io.rowlock.broker.link.acl;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.source.SourceRequest;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.DescribeClientQuotasRequest;
 import io.rowlock.protocol.message.DescribeClientQuotasResponse;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntryData;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsRequest;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import io.rowlock.broker.link.source.SourceCluster;
-import io.rowlock.broker.link.source.SourceRequest;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntryData;
-import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
 
 /** Reports the SCRAM users and the quotas of a source, which a link does not copy. */
 final class UserFindings {

@@ -1,31 +1,31 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import io.rowlock.broker.config.BrokerSettings;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import io.rowlock.protocol.message.DescribeConfigsRequest;
-import io.rowlock.protocol.message.DescribeConfigsResponse;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
-import io.rowlock.broker.config.InvalidSettingException;
-import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.source.SourceRequest;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.DescribeConfigsRequest;
+import io.rowlock.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.rowlock.protocol.message.DescribeConfigsResponse;
+import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import io.rowlock.broker.link.source.SourceCluster;
-import io.rowlock.broker.link.source.SourceRequest;
-import io.rowlock.broker.link.source.SourceTopics;
-import io.rowlock.broker.config.TopicConfigs;
-import io.rowlock.broker.config.TopicSettings;
 import java.util.TreeMap;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
-import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
-import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * The settings that a linked topic takes from its source.
@@ -60,13 +60,16 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
                 .forEach(each -> defaults.put(each.setting().name(), Objects.requireNonNullElse(each.value(), "")));
         CompletionStage<Void> last = CompletableFuture.completedFuture(null);
         for (int from = 0; from < topics.size(); from += TOPICS_PER_REQUEST) {
-            DescribeConfigsRequest request = request(topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)));
-            last = last.thenCompose(done -> source.sendToAny(SourceRequest.of(request, 1, 4, DescribeConfigsResponse.class)))
+            DescribeConfigsRequest request =
+                    request(topics.subList(from, Math.min(topics.size(), from + TOPICS_PER_REQUEST)));
+            last = last.thenCompose(
+                            done -> source.sendToAny(SourceRequest.of(request, 1, 4, DescribeConfigsResponse.class)))
                     .thenAccept(response -> response.results().forEach(result -> {
                         try {
                             all.put(result.resourceName(), of(result, defaults, local));
                         } catch (InvalidSettingException | LinkException e) {
-                            findings.accept(Findings.blocking(Findings.topic(result.resourceName()), LinkException.describe(e)));
+                            findings.accept(Findings.blocking(
+                                    Findings.topic(result.resourceName()), LinkException.describe(e)));
                         }
                     }));
         }

@@ -1,30 +1,30 @@
 package io.rowlock.broker.link.control;
 
-import java.util.stream.Collectors;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceRequest;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.DescribeLinksRequest;
+import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.cluster.store.ConfigChange;
-import io.rowlock.broker.cluster.store.ConfigResource;
-import io.rowlock.protocol.message.DescribeLinksRequest;
-import io.rowlock.protocol.message.DescribeLinksResponse;
-import io.rowlock.protocol.ErrorCode;
-import java.util.stream.IntStream;
-import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.rowlock.broker.link.source.SourceRequest;
-import io.rowlock.ports.async.Stages;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import java.util.UUID;
 import java.util.function.UnaryOperator;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a link take over a topic that exists in this cluster, if the source's topic is a promoted copy of it. The local log must end
@@ -41,7 +41,8 @@ record Failback(LinkEnvironment node, LinkClient client) {
         return client.source()
                 .sendToAny(SourceRequest.of(request, 0, 0, DescribeLinksResponse.class))
                 .exceptionally(failure -> {
-                    if (Stages.cause(failure) instanceof LinkException e && e.error() == ErrorCode.UNSUPPORTED_VERSION) {
+                    if (Stages.cause(failure) instanceof LinkException e
+                            && e.error() == ErrorCode.UNSUPPORTED_VERSION) {
                         return new DescribeLinksResponse();
                     }
                     throw new CompletionException(Stages.cause(failure));
@@ -61,7 +62,8 @@ record Failback(LinkEnvironment node, LinkClient client) {
         return earlier == null
                 || (earlier.state().isFinal()
                         && (!earlier.sourceTopicId().equals(sourceTopicId)
-                                || origin.copiedEnds().get(0) > earlier.boundaries().get(0)));
+                                || origin.copiedEnds().get(0)
+                                        > earlier.boundaries().get(0)));
     }
 
     /** Returns why the topic cannot be taken over, if so. */
@@ -72,19 +74,22 @@ record Failback(LinkEnvironment node, LinkClient client) {
     private static Optional<LinkFinding> obstacle(TopicInfo local, TopicOrigin origin, Progress progress) {
         String subject = Findings.topic(local.name());
         if (!progress.all(local, any -> true)) {
-            return Optional.of(Findings.blocking(subject, "the failback waits until all its partitions have a leader here"));
+            return Optional.of(
+                    Findings.blocking(subject, "the failback waits until all its partitions have a leader here"));
         }
         List<Long> ends = progress.values(local, report -> report.logEnd());
         List<String> tails = IntStream.range(0, ends.size())
                 .filter(index -> !ends.get(index).equals(origin.copiedEnds().get(index)))
-                .mapToObj(index -> "partition " + index + " from offset " + origin.copiedEnds().get(index))
+                .mapToObj(index -> "partition " + index + " from offset "
+                        + origin.copiedEnds().get(index))
                 .limit(100)
                 .toList();
         if (!tails.isEmpty()) {
-            return Optional.of(Findings.blocking(
-                    subject,
-                    "it has an extra tail that the source lacks: " + String.join(", ", tails)
-                            + ". Save those records in another topic, and delete this one. The link then copies it again"));
+            return Optional.of(
+                    Findings.blocking(
+                            subject,
+                            "it has an extra tail that the source lacks: " + String.join(", ", tails)
+                                    + ". Save those records in another topic, and delete this one. The link then copies it again"));
         }
         return progress.all(local, report -> report.lastStableOffset() == report.logEnd())
                 ? Optional.empty()
@@ -102,22 +107,27 @@ record Failback(LinkEnvironment node, LinkClient client) {
                 return CompletableFuture.completedFuture(obstacle);
             }
             if (progress.all(local, report -> report.sealed())) {
-                LinkedTopic link =
-                        LinkedTopic.copying(client.definition().name(), node.random().uuid(), sourceTopicId);
+                LinkedTopic link = LinkedTopic.copying(
+                        client.definition().name(), node.random().uuid(), sourceTopicId);
                 long now = node.clock().wallMillis();
-                return change(local, current -> LinkedTopic.isSealed(current) ? link.addForFailback(current, now) : current)
+                return change(
+                                local,
+                                current -> LinkedTopic.isSealed(current) ? link.addForFailback(current, now) : current)
                         .thenApply(done -> Optional.empty());
             }
             return change(local, current -> LinkedTopic.withSeal(current, true))
                     .thenApply(done -> Optional.of(Findings.blocking(
-                            Findings.topic(local.name()), "the failback waits until the topic's leaders have sealed it")));
+                            Findings.topic(local.name()),
+                            "the failback waits until the topic's leaders have sealed it")));
         });
     }
 
     private CompletionStage<Void> change(TopicInfo local, UnaryOperator<Map<String, String>> edit) {
-        return LocalTopic.commit(node, List.of(new ConfigChange(
-                new ConfigResource.Topic(local.name()),
-                (current, overrides) -> new ConfigChange.Decision.Replace(
-                        current.equals(local.configs()) ? edit.apply(current) : current))));
+        return LocalTopic.commit(
+                node,
+                List.of(new ConfigChange(
+                        new ConfigResource.Topic(local.name()),
+                        (current, overrides) -> new ConfigChange.Decision.Replace(
+                                current.equals(local.configs()) ? edit.apply(current) : current))));
     }
 }

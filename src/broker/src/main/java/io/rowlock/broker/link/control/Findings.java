@@ -1,15 +1,15 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import io.rowlock.broker.link.source.LinkException;
-import java.util.List;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
+import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the findings of a check, which are also the problems of a running link. */
 final class Findings {
@@ -42,7 +42,9 @@ final class Findings {
     static boolean blocks(LinkFinding finding, @Nullable Set<String> topics) {
         String subject = finding.subject();
         if (subject.startsWith(topic(""))) {
-            return finding.blocking() && (topics == null || topics.contains(subject.substring(topic("").length())));
+            return finding.blocking()
+                    && (topics == null
+                            || topics.contains(subject.substring(topic("").length())));
         }
         return finding.blocking() && !subject.startsWith(PROMOTED);
     }
@@ -75,9 +77,11 @@ final class Findings {
         List<LinkFinding> findings = new ArrayList<>();
         groups.failed().forEach((group, cause) -> findings.add(blocking(group(group), cause)));
         groups.shareGroups()
-                .forEach(group -> findings.add(note(
-                        group(group),
-                        "the progress of a share group is not copied. Let it finish in the source, and set its start offsets here")));
+                .forEach(
+                        group -> findings.add(
+                                note(
+                                        group(group),
+                                        "the progress of a share group is not copied. Let it finish in the source, and set its start offsets here")));
         return findings;
     }
 }

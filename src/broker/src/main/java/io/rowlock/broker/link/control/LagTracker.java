@@ -1,12 +1,12 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.link.spi.LinkReportStore.SourceEnd;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.Set;
 import java.util.UUID;
-import io.rowlock.broker.link.spi.LinkReportStore.SourceEnd;
+import org.jspecify.annotations.Nullable;
 
 /** Remembers the source's ends for one link, and when each copy last reached them. Times are by the wall clock. Thread-safe. */
 final class LagTracker {

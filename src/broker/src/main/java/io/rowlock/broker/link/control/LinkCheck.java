@@ -1,26 +1,26 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.protocol.acl.AclOperation;
-import java.util.ArrayList;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.link.source.LinkException;
-import java.util.List;
-import io.rowlock.broker.link.spi.MetadataCopier;
-import io.rowlock.protocol.message.MetadataRequest;
-import io.rowlock.protocol.message.MetadataResponse;
-import java.util.Objects;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourceRequest;
 import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.spi.MetadataCopier;
 import io.rowlock.ports.async.Stages;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import io.rowlock.broker.cluster.image.TopicNames;
-import java.util.TreeSet;
+import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
+import io.rowlock.protocol.message.MetadataResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Says beforehand what a link cannot carry over. It changes nothing in either cluster. */
 record LinkCheck(LinkEnvironment node, LinkClient client) {
@@ -45,7 +45,8 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
         return client.source().metadata(null).thenCompose(response -> {
             String clusterId = Objects.requireNonNullElse(response.clusterId(), "");
             if (clusterId.equals(node.image().clusterId())) {
-                throw LinkException.invalid("the source's address leads to this cluster. Name the cluster to copy from");
+                throw LinkException.invalid(
+                        "the source's address leads to this cluster. Name the cluster to copy from");
             }
             if (clusterId.indexOf(0) >= 0 || clusterId.length() > TopicNames.LENGTH_MAX) {
                 throw LinkException.invalid("the source has an invalid cluster id");
@@ -55,29 +56,39 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
             List<CompletionStage<List<LinkFinding>>> parts = new ArrayList<>(List.of(
                     attempt("topics", () -> new TopicSync(node, client, source, true).run()),
                     attempt("topics", () -> checkRights(topics)),
-                    attempt(Findings.SOURCE, () -> client.source().metadataOfEachBroker(List.of()).thenApply(all -> List.of())),
-                    attempt("groups", () -> new SourceGroups(client.source(), client.settings().groups())
-                            .read(false)
-                            .thenApply(Findings::ofGroups))));
+                    attempt(
+                            Findings.SOURCE,
+                            () -> client.source()
+                                    .metadataOfEachBroker(List.of())
+                                    .thenApply(all -> List.of())),
+                    attempt(
+                            "groups",
+                            () -> new SourceGroups(
+                                            client.source(), client.settings().groups())
+                                    .read(false)
+                                    .thenApply(Findings::ofGroups))));
             for (MetadataCopier copier : node.ports().copiers()) {
                 parts.add(attempt(copier.subject(), () -> copier.check(scope(client, source))));
             }
-            return Stages.forEach(parts, part -> part).thenApply(all -> new Result(
-                    clusterId,
-                    topics,
-                    Stream.concat(ofSource(source, topics), all.stream().flatMap(List::stream))
-                            .distinct()
-                            .toList()));
+            return Stages.forEach(parts, part -> part)
+                    .thenApply(all -> new Result(
+                            clusterId,
+                            topics,
+                            Stream.concat(ofSource(source, topics), all.stream().flatMap(List::stream))
+                                    .distinct()
+                                    .toList()));
         });
     }
 
     private static Stream<LinkFinding> ofSource(SourceTopics source, List<String> topics) {
         if (topics.isEmpty()) {
-            return Stream.of(Findings.note("topics", "no topic of the source matches, or the link's user may describe none"));
+            return Stream.of(
+                    Findings.note("topics", "no topic of the source matches, or the link's user may describe none"));
         }
         return source.topic(topics.get(0)).topicId().equals(SourceTopics.NO_ID)
                 ? Stream.of(Findings.note(
-                        Findings.SOURCE, "it has no topic ids, so the link may miss that a topic was deleted and created again"))
+                        Findings.SOURCE,
+                        "it has no topic ids, so the link may miss that a topic was deleted and created again"))
                 : Stream.empty();
     }
 

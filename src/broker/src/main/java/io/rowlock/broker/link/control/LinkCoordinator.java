@@ -1,26 +1,26 @@
 package io.rowlock.broker.link.control;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.rowlock.broker.metrics.BrokerMetrics;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
-import io.rowlock.protocol.ErrorCode;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.LinkOffsetsRequest;
 import io.rowlock.protocol.message.LinkOffsetsResponse;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.metrics.MetricSink;
-import io.rowlock.broker.cluster.image.NodeInfo;
-import io.rowlock.broker.cluster.store.OutageLogger;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
-import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Runs the links while this node is their coordinator, which is the active node with the lowest id. Thread-safe.
@@ -106,7 +106,8 @@ public final class LinkCoordinator {
                     entries.update(CopyHistory.STORED, Map.of(), ended);
                     lost.stream()
                             .filter(name -> !entries.get(LinkDefinition.STORED).containsKey(name))
-                            .forEach(name -> new LinkDefinition(name, LinkDefinition.Mode.PAUSED, "", Map.of()).storeIn(entries));
+                            .forEach(name -> new LinkDefinition(name, LinkDefinition.Mode.PAUSED, "", Map.of())
+                                    .storeIn(entries));
                 })
                 .whenComplete((done, failure) -> {
                     repairing.set(false);
@@ -133,7 +134,8 @@ public final class LinkCoordinator {
         if (session == null) {
             throw stopped
                     ? new LinkException(ErrorCode.NOT_CONTROLLER, "this node is stopping")
-                    : new LinkException(ErrorCode.RESOURCE_NOT_FOUND, "there is no link " + name + ". Run rowlock link list");
+                    : new LinkException(
+                            ErrorCode.RESOURCE_NOT_FOUND, "there is no link " + name + ". Run rowlock link list");
         }
         return session;
     }

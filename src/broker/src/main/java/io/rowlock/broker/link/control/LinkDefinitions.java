@@ -1,30 +1,30 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.security.acl.CopiedAcls;
-import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkResponse;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.protocol.ErrorCode;
-import java.util.function.Function;
-import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.security.acl.CopiedAcls;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.Set;
-import io.rowlock.ports.async.Stages;
 import java.util.TreeMap;
-import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
-import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Checks, creates, changes and deletes the definitions of links, on the coordinator. Failures are {@link LinkException}s. */
 record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
@@ -43,7 +43,9 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
 
     private CompletionStage<LinkCheck.Result> check(LinkDefinition link) {
         LinkClient client = LinkClient.open(link, node.ports().networks());
-        return new LinkCheck(node, client).run().whenComplete((result, failure) -> client.source().close());
+        return new LinkCheck(node, client)
+                .run()
+                .whenComplete((result, failure) -> client.source().close());
     }
 
     private static AlterLinkResponse response(LinkCheck.Result result) {
@@ -87,17 +89,24 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
 
     private CompletionStage<AlterLinkResponse> checkAndStore(
             LinkDefinition wanted, Function<Map<String, LinkDefinition>, Optional<LinkException>> rejection) {
-        return check(wanted).thenCompose(result -> change(entries -> {
-                    Optional<LinkException> rejected = rejection.apply(entries.get(LinkDefinition.STORED));
-                    if (rejected.isEmpty()) {
-                        new LinkDefinition(wanted.name(), wanted.mode(), result.sourceClusterId(), wanted.settings())
-                                .storeIn(entries);
-                    }
-                    return rejected;
-                })
-                .thenCompose(done -> Stages.atMost(
-                        coordinator.session(wanted.name()).pass().toCompletableFuture(), FIRST_PASS_TIMEOUT, node.scheduler()))
-                .thenApply(done -> response(result)));
+        return check(wanted)
+                .thenCompose(result -> change(entries -> {
+                            Optional<LinkException> rejected = rejection.apply(entries.get(LinkDefinition.STORED));
+                            if (rejected.isEmpty()) {
+                                new LinkDefinition(
+                                                wanted.name(),
+                                                wanted.mode(),
+                                                result.sourceClusterId(),
+                                                wanted.settings())
+                                        .storeIn(entries);
+                            }
+                            return rejected;
+                        })
+                        .thenCompose(done -> Stages.atMost(
+                                coordinator.session(wanted.name()).pass().toCompletableFuture(),
+                                FIRST_PASS_TIMEOUT,
+                                node.scheduler()))
+                        .thenApply(done -> response(result)));
     }
 
     private static LinkDefinition empty(String name) {
@@ -109,7 +118,10 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
         changes.forEach(change -> next.compute(change.name(), (name, before) -> change.value()));
         Set<String> given = changes.stream().map(LinkSetting::name).collect(Collectors.toSet());
         requireCredentialsAgain(
-                stored.settings(), next, given, name -> name.equals(LinkSettingNames.SOURCE) || LinkSettingNames.isSecurity(name));
+                stored.settings(),
+                next,
+                given,
+                name -> name.equals(LinkSettingNames.SOURCE) || LinkSettingNames.isSecurity(name));
         requireCredentialsAgain(stored.settings(), next, given, name -> name.startsWith("schema.registry."));
         return new LinkDefinition(stored.name(), stored.mode(), stored.sourceClusterId(), next);
     }
@@ -117,13 +129,15 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
     /** Otherwise a user could read the stored password, by pointing the link at a server of their own. */
     private static void requireCredentialsAgain(
             Map<String, String> before, Map<String, String> next, Set<String> given, Predicate<String> related) {
-        boolean changed = given.stream().filter(related).anyMatch(name -> !Objects.equals(before.get(name), next.get(name)));
+        boolean changed =
+                given.stream().filter(related).anyMatch(name -> !Objects.equals(before.get(name), next.get(name)));
         List<String> kept = before.keySet().stream()
                 .filter(name -> related.test(name) && !LinkSettingNames.isShown(name) && !given.contains(name))
                 .toList();
         if (changed && !kept.isEmpty()) {
-            throw LinkException.invalid("a change of an address or a security setting needs all credentials again. Also set "
-                    + String.join(", ", kept));
+            throw LinkException.invalid(
+                    "a change of an address or a security setting needs all credentials again. Also set "
+                            + String.join(", ", kept));
         }
     }
 
@@ -160,10 +174,12 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
     }
 
     private CompletionStage<Void> change(Function<EntryEditor, Optional<LinkException>> rule) {
-        return node.store().updateEntries(rule).thenCompose(committed -> committed
-                .result()
-                .map(e -> (CompletionStage<Void>) CompletableFuture.<Void>failedFuture(e))
-                .orElseGet(() -> node.applied().apply(committed.version())));
+        return node.store()
+                .updateEntries(rule)
+                .thenCompose(committed -> committed
+                        .result()
+                        .map(e -> (CompletionStage<Void>) CompletableFuture.<Void>failedFuture(e))
+                        .orElseGet(() -> node.applied().apply(committed.version())));
     }
 
     private static LinkException notFound(String name) {

@@ -1,35 +1,35 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkResponse;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
-import java.util.function.BiFunction;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.protocol.message.DescribeLinksRequest;
-import io.rowlock.protocol.message.DescribeLinksResponse;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
-import java.util.HashSet;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.link.LinkOperation;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.store.MetadataUnavailableException;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import io.rowlock.ports.async.Stages;
-import java.util.function.Supplier;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
+import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.DescribeLinksRequest;
+import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves AlterLink and DescribeLinks. Any node takes them from a client, and forwards them to the coordinator. The results never fail.
@@ -74,10 +74,12 @@ public final class LinkRequests {
         if (!isEnabled()) {
             return CompletableFuture.completedFuture(alterError(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "links need the feature " + Feature.LINKS.featureName() + ", which is off. Finish the upgrade of all nodes"));
+                    "links need the feature " + Feature.LINKS.featureName()
+                            + ", which is off. Finish the upgrade of all nodes"));
         }
         return forward(ApiKey.ALTER_LINK, request, AlterLinkResponse.class, LinkRequests::alterError)
-                .thenCompose(response -> response.errorCode() != 0 || !response.waitingFor().isEmpty()
+                .thenCompose(response -> response.errorCode() != 0
+                                || !response.waitingFor().isEmpty()
                         ? CompletableFuture.completedFuture(response)
                         : Stages.atMost(node.catchUp().get().toCompletableFuture(), CATCH_UP_TIMEOUT, node.scheduler())
                                 .thenApply(current -> response));
@@ -96,7 +98,8 @@ public final class LinkRequests {
     private CompletionStage<DescribeLinksResponse> forwardIfEnabled(DescribeLinksRequest request) {
         return isEnabled()
                 ? forward(ApiKey.DESCRIBE_LINKS, request, DescribeLinksResponse.class, LinkRequests::describeError)
-                : CompletableFuture.completedFuture(describeError(ErrorCode.RESOURCE_NOT_FOUND, "this cluster has no links"));
+                : CompletableFuture.completedFuture(
+                        describeError(ErrorCode.RESOURCE_NOT_FOUND, "this cluster has no links"));
     }
 
     private <R extends ApiMessage> CompletionStage<R> forward(
@@ -104,7 +107,8 @@ public final class LinkRequests {
         return node.peers()
                 .send(LinkCoordinator.idIn(node.image()), api, request, type, FORWARD_TIMEOUT)
                 .exceptionally(failure -> error.apply(
-                        ErrorCode.NOT_CONTROLLER, "the links' coordinator does not respond: " + LinkException.describe(failure)));
+                        ErrorCode.NOT_CONTROLLER,
+                        "the links' coordinator does not respond: " + LinkException.describe(failure)));
     }
 
     private DescribeLinksResponse origins(List<String> names) {
@@ -126,7 +130,8 @@ public final class LinkRequests {
             return CompletableFuture.completedFuture(
                     alterError(ErrorCode.INVALID_REQUEST, "unknown operation " + request.operation()));
         }
-        boolean usesSource = Set.of(LinkOperation.CHECK, LinkOperation.CREATE, LinkOperation.UPDATE).contains(operation);
+        boolean usesSource = Set.of(LinkOperation.CHECK, LinkOperation.CREATE, LinkOperation.UPDATE)
+                .contains(operation);
         return run(
                         () -> node.catchUp().get().thenCompose(current -> alter(operation, request)),
                         usesSource ? ErrorCode.BROKER_NOT_AVAILABLE : ErrorCode.NOT_CONTROLLER,
@@ -134,7 +139,8 @@ public final class LinkRequests {
                 .thenApply(response -> operation == LinkOperation.PROMOTE
                                 && response.errorCode() == ErrorCode.BROKER_NOT_AVAILABLE.code()
                         // A broker of the source may be restarting.
-                        ? new AlterLinkResponse().setWaitingFor(List.of(Findings.SOURCE + ": " + response.errorMessage()))
+                        ? new AlterLinkResponse()
+                                .setWaitingFor(List.of(Findings.SOURCE + ": " + response.errorMessage()))
                         : response.setFindings(response.findings().stream()
                                 .sorted(Comparator.comparing(finding -> !finding.blocking()))
                                 .limit(FINDINGS_MAX)
@@ -173,7 +179,8 @@ public final class LinkRequests {
                 .toList();
         return run(
                 () -> Stages.forEach(names, each -> coordinator.session(each).describe())
-                        .thenApply(links -> new DescribeLinksResponse().setLinks(links).setSealedTopics(sealed)),
+                        .thenApply(links ->
+                                new DescribeLinksResponse().setLinks(links).setSealedTopics(sealed)),
                 ErrorCode.NOT_CONTROLLER,
                 LinkRequests::describeError);
     }
@@ -186,12 +193,17 @@ public final class LinkRequests {
                 })
                 .exceptionally(failure -> {
                     String message = Findings.cause(failure);
-                    return error.apply(errorOf(failure), message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
+                    return error.apply(
+                            errorOf(failure), message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX)));
                 });
-        return Stages.limit(result, node.scheduler(), TIMEOUT, () -> error.apply(
-                onTimeout,
-                "the source or PostgreSQL has not responded within " + TIMEOUT.toSeconds()
-                        + " s. The request may still take effect: run rowlock link status"));
+        return Stages.limit(
+                result,
+                node.scheduler(),
+                TIMEOUT,
+                () -> error.apply(
+                        onTimeout,
+                        "the source or PostgreSQL has not responded within " + TIMEOUT.toSeconds()
+                                + " s. The request may still take effect: run rowlock link status"));
     }
 
     private static ErrorCode errorOf(Throwable failure) {
@@ -199,6 +211,8 @@ public final class LinkRequests {
         if (cause instanceof LinkException known) {
             return known.error();
         }
-        return cause instanceof MetadataUnavailableException ? ErrorCode.NOT_CONTROLLER : ErrorCode.UNKNOWN_SERVER_ERROR;
+        return cause instanceof MetadataUnavailableException
+                ? ErrorCode.NOT_CONTROLLER
+                : ErrorCode.UNKNOWN_SERVER_ERROR;
     }
 }

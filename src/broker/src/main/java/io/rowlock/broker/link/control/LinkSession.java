@@ -1,27 +1,27 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.cluster.store.ConfigChange;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.OutageLogger;
-import java.util.Set;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one link on the coordinator. Thread-safe.
@@ -84,7 +84,8 @@ final class LinkSession {
     LinkDefinition definition() {
         LinkDefinition link = LinkDefinition.in(node.image()).get(name);
         if (link == null || closed) {
-            throw new LinkException(ErrorCode.NOT_CONTROLLER, "the link " + name + " was deleted, or another node runs it now");
+            throw new LinkException(
+                    ErrorCode.NOT_CONTROLLER, "the link " + name + " was deleted, or another node runs it now");
         }
         return link;
     }
@@ -187,7 +188,10 @@ final class LinkSession {
         CompletableFuture<?> sampled = definition().mode() == LinkDefinition.Mode.FAILED_OVER
                 ? CompletableFuture.completedFuture(null)
                 : sample();
-        return Stages.atMost(CompletableFuture.allOf(sampled, restore().toCompletableFuture()), SAMPLE_TIMEOUT, node.scheduler())
+        return Stages.atMost(
+                        CompletableFuture.allOf(sampled, restore().toCompletableFuture()),
+                        SAMPLE_TIMEOUT,
+                        node.scheduler())
                 .thenCompose(over -> Progress.read(node, LocalTopic.infos(topics())))
                 .thenApply(this::describe);
     }
@@ -218,7 +222,8 @@ final class LinkSession {
         boolean failedOver = definition().mode() == LinkDefinition.Mode.FAILED_OVER;
         return Progress.read(node, LocalTopic.infos(topics)).thenCompose(progress -> {
             List<ConfigChange> changes = new ArrayList<>();
-            topics.forEach(topic -> next(topic, progress, failedOver).map(topic::changeTo).ifPresent(changes::add));
+            topics.forEach(topic ->
+                    next(topic, progress, failedOver).map(topic::changeTo).ifPresent(changes::add));
             describe(progress);
             return LocalTopic.commit(node, changes).thenApply(done -> describe(progress));
         });
@@ -231,7 +236,9 @@ final class LinkSession {
             boolean hasBoundary = IntStream.range(0, topic.partitionCount())
                     .mapToObj(index -> progress.of(topic.id(index)))
                     .anyMatch(report -> report != null && report.copiedEnd() >= 0);
-            return failedOver || hasBoundary ? Optional.of(link.with(LinkedTopic.State.FAILING_OVER)) : Optional.empty();
+            return failedOver || hasBoundary
+                    ? Optional.of(link.with(LinkedTopic.State.FAILING_OVER))
+                    : Optional.empty();
         }
         if (link.state().isFinal() || !progress.all(topic.info(), report -> report.boundary() >= 0)) {
             return Optional.empty();
@@ -240,7 +247,9 @@ final class LinkSession {
                 link.link(),
                 link.copyId(),
                 link.sourceTopicId(),
-                link.state() == LinkedTopic.State.PROMOTING ? LinkedTopic.State.PROMOTED : LinkedTopic.State.FAILED_OVER,
+                link.state() == LinkedTopic.State.PROMOTING
+                        ? LinkedTopic.State.PROMOTED
+                        : LinkedTopic.State.FAILED_OVER,
                 progress.values(topic.info(), report -> report.copiedEnd()),
                 progress.values(topic.info(), report -> report.boundary())));
     }

@@ -1,22 +1,22 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.protocol.link.LinkSettingNames;
-import java.util.LinkedHashSet;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import java.util.Set;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.link.spi.LinkReportStore.SourceEnd;
+import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedSetting;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedTopic;
 import io.rowlock.protocol.message.DescribeLinksResponse.LinkProblem;
-import io.rowlock.broker.link.spi.LinkReportStore.SourceEnd;
+import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Builds the status of a link. */
 record LinkStatus(LinkDefinition link, Progress progress, LagTracker lags, long nowMillis) {
@@ -28,7 +28,8 @@ record LinkStatus(LinkDefinition link, Progress progress, LagTracker lags, long 
         Set<LinkProblem> problems = new LinkedHashSet<>();
         findings.stream()
                 .filter(LinkFinding::blocking)
-                .forEach(each -> problems.add(new LinkProblem().setSubject(each.subject()).setMessage(each.message())));
+                .forEach(each -> problems.add(
+                        new LinkProblem().setSubject(each.subject()).setMessage(each.message())));
         Set<String> reported = problems.stream().map(LinkProblem::message).collect(Collectors.toSet());
         DescribedLink status = new DescribedLink()
                 .setName(link.name())

@@ -1,19 +1,19 @@
 package io.rowlock.broker.link.control;
 
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Objects;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.link.source.SourcePartition;
-import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 
 /** A topic of this cluster together with its link state, as one image has it. */
@@ -21,7 +21,9 @@ record LocalTopic(TopicInfo info, LinkedTopic link) {
 
     /** The topics that the link copies or has copied, by name. */
     static List<LocalTopic> of(MetadataImage image, String link) {
-        return all(image).stream().filter(topic -> topic.link.link().equals(link)).toList();
+        return all(image).stream()
+                .filter(topic -> topic.link.link().equals(link))
+                .toList();
     }
 
     static List<LocalTopic> all(MetadataImage image) {
@@ -73,7 +75,9 @@ record LocalTopic(TopicInfo info, LinkedTopic link) {
     static CompletionStage<Void> commit(LinkEnvironment node, List<ConfigChange> changes) {
         return changes.isEmpty()
                 ? CompletableFuture.completedFuture(null)
-                : node.store().alterConfigs(changes).thenCompose(results -> node.catchUp().get())
+                : node.store()
+                        .alterConfigs(changes)
+                        .thenCompose(results -> node.catchUp().get())
                         .thenCompose(current -> node.applied().apply(0));
     }
 }

@@ -1,21 +1,21 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.stream.IntStream;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import java.util.Optional;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourcePartition;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
 import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedGroup;
 import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedOffset;
+import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Group offsets of the source that wait for the records which were written before them.
@@ -36,7 +36,9 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
             List<CopiedOffset> offsets = new ArrayList<>();
             for (SourceGroups.Offset each : committed) {
                 LocalTopic topic = byName.get(each.partition().topic());
-                SourceEnds.End end = topic == null ? null : ends.ends().get(topic.id(each.partition().index()));
+                SourceEnds.End end = topic == null
+                        ? null
+                        : ends.ends().get(topic.id(each.partition().index()));
                 // An offset beyond the end is out of range in the source, and could become valid here.
                 if (topic != null && end != null && each.offset() <= end.offset()) {
                     offsets.add(new CopiedOffset()
@@ -86,7 +88,9 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
     boolean hasOlderEpochThan(Progress progress) {
         return ends.ends().entrySet().stream().anyMatch(each -> {
             LedPartition report = progress.of(each.getKey());
-            return report != null && report.sourceEpoch() > each.getValue().epoch() && !hasPassed(each.getKey(), progress);
+            return report != null
+                    && report.sourceEpoch() > each.getValue().epoch()
+                    && !hasPassed(each.getKey(), progress);
         });
     }
 

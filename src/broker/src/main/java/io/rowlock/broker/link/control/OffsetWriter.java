@@ -1,25 +1,25 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.LinkOffsetsRequest;
+import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedGroup;
+import io.rowlock.protocol.message.LinkOffsetsResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.message.LinkOffsetsRequest;
-import io.rowlock.protocol.message.LinkOffsetsResponse;
-import java.util.List;
-import java.util.Map;
-import io.rowlock.broker.cluster.store.ProducerIdFloor;
-import java.util.Set;
-import io.rowlock.ports.async.Stages;
-import java.util.TreeMap;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedGroup;
 
 /** Sends copied offsets to the coordinators of their groups. One write may run at a time. */
 final class OffsetWriter {
@@ -81,20 +81,25 @@ final class OffsetWriter {
             return CompletableFuture.completedFuture(true);
         }
         List<CopiedGroup> chunk = groups.subList(0, Math.min(groups.size(), GROUPS_PER_REQUEST));
-        LinkOffsetsRequest request = new LinkOffsetsRequest().setReadAtMs(readAtMillis).setGroups(chunk);
+        LinkOffsetsRequest request =
+                new LinkOffsetsRequest().setReadAtMs(readAtMillis).setGroups(chunk);
         return node.peers()
                 .send(coordinator, ApiKey.LINK_OFFSETS, request, LinkOffsetsResponse.class, TIMEOUT)
                 .handle((response, failure) -> {
                     for (int i = 0; i < chunk.size(); i++) {
                         if (failure == null) {
-                            onResult(chunk.get(i), ErrorCode.forCode(response.errorCodes().get(i)), findings);
+                            onResult(
+                                    chunk.get(i),
+                                    ErrorCode.forCode(response.errorCodes().get(i)),
+                                    findings);
                         } else {
                             findings.add(unwritten(chunk.get(i), LinkException.describe(failure)));
                         }
                     }
                     return true;
                 })
-                .thenCompose(done -> send(coordinator, groups.subList(chunk.size(), groups.size()), readAtMillis, findings));
+                .thenCompose(
+                        done -> send(coordinator, groups.subList(chunk.size(), groups.size()), readAtMillis, findings));
     }
 
     private void onResult(CopiedGroup group, ErrorCode error, List<LinkFinding> findings) {

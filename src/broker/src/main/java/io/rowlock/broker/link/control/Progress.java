@@ -1,26 +1,26 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.protocol.ApiKey;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.HashMap;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.protocol.message.LinkProgressRequest;
-import io.rowlock.protocol.message.LinkProgressResponse;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import java.util.function.Predicate;
-import io.rowlock.ports.async.Stages;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.LinkProgressRequest;
+import io.rowlock.protocol.message.LinkProgressResponse;
 import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The state of partitions, as their leaders in this cluster report it. Immutable. */
 final class Progress {
@@ -36,8 +36,8 @@ final class Progress {
 
     /** Never fails. A partition whose leader does not respond is missing from the result. */
     static CompletionStage<Progress> read(LinkEnvironment node, List<TopicInfo> topics) {
-        LinkProgressRequest request =
-                new LinkProgressRequest().setTopics(topics.stream().map(TopicInfo::id).toList());
+        LinkProgressRequest request = new LinkProgressRequest()
+                .setTopics(topics.stream().map(TopicInfo::id).toList());
         List<Integer> leaders = topics.stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .map(PartitionInfo::leader)
@@ -46,12 +46,14 @@ final class Progress {
                 .sorted()
                 .toList();
         Progress progress = new Progress();
-        return Stages.forEach(leaders, leader -> node.peers()
-                        .send(leader, ApiKey.LINK_PROGRESS, request, LinkProgressResponse.class, TIMEOUT)
-                        .exceptionally(failure -> {
-                            progress.failures.put(leader, LinkException.describe(failure));
-                            return new LinkProgressResponse();
-                        }))
+        return Stages.forEach(
+                        leaders,
+                        leader -> node.peers()
+                                .send(leader, ApiKey.LINK_PROGRESS, request, LinkProgressResponse.class, TIMEOUT)
+                                .exceptionally(failure -> {
+                                    progress.failures.put(leader, LinkException.describe(failure));
+                                    return new LinkProgressResponse();
+                                }))
                 .thenApply(responses -> {
                     MetadataImage image = node.image();
                     responses.forEach(response -> response.partitions().forEach(each -> progress.add(image, each)));

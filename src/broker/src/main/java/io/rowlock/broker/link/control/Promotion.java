@@ -1,19 +1,19 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Set;
+import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to verify that topics have everything that their source has, and to start their promotion. It stores nothing unless that
@@ -42,9 +42,10 @@ final class Promotion {
 
     /** No other pass of the link may be running. Fails with a {@link LinkException} if a partition has stopped. */
     CompletionStage<Result> attempt() {
-        return compare(copying()).thenCompose(behind -> behind.isEmpty()
-                ? sync.run(true).thenCompose(this::afterLastPass)
-                : CompletableFuture.completedFuture(new Result(behind, List.of())));
+        return compare(copying())
+                .thenCompose(behind -> behind.isEmpty()
+                        ? sync.run(true).thenCompose(this::afterLastPass)
+                        : CompletableFuture.completedFuture(new Result(behind, List.of())));
     }
 
     private List<LocalTopic> copying() {
@@ -59,12 +60,14 @@ final class Promotion {
                 .filter(finding -> Findings.blocks(finding, names))
                 .map(Findings::text)
                 .toList();
-        List<LinkFinding> notes = findings.stream().filter(finding -> !finding.blocking()).toList();
+        List<LinkFinding> notes =
+                findings.stream().filter(finding -> !finding.blocking()).toList();
         List<LocalTopic> topics = copying();
         CompletionStage<List<String>> waiting =
                 blocking.isEmpty() ? compare(topics) : CompletableFuture.completedFuture(blocking);
-        return waiting.thenCompose(reasons -> (reasons.isEmpty() ? start(topics) : CompletableFuture.<Void>completedFuture(null))
-                .thenApply(done -> new Result(reasons, notes)));
+        return waiting.thenCompose(
+                reasons -> (reasons.isEmpty() ? start(topics) : CompletableFuture.<Void>completedFuture(null))
+                        .thenApply(done -> new Result(reasons, notes)));
     }
 
     private CompletionStage<Void> start(List<LocalTopic> topics) {
@@ -81,22 +84,24 @@ final class Promotion {
      */
     private CompletionStage<List<String>> compare(List<LocalTopic> topics) {
         List<String> topicNames = topics.stream().map(LocalTopic::name).toList();
-        return sync.sampleEnds().thenCompose(ends -> sync.client()
-                .source()
-                .metadataOfEachBroker(topicNames)
-                .thenCombine(Progress.read(node, LocalTopic.infos(topics)), (responses, progress) -> {
-                    List<SourceTopics> views = responses.stream().map(SourceTopics::new).toList();
-                    List<String> reasons = new ArrayList<>();
-                    for (LocalTopic topic : topics) {
-                        for (int index = 0; index < topic.partitionCount(); index++) {
-                            String reason = compare(topic, index, ends, views, progress);
-                            if (reason != null) {
-                                reasons.add(Findings.partition(topic.inSource(index)) + ": " + reason);
+        return sync.sampleEnds()
+                .thenCompose(ends -> sync.client()
+                        .source()
+                        .metadataOfEachBroker(topicNames)
+                        .thenCombine(Progress.read(node, LocalTopic.infos(topics)), (responses, progress) -> {
+                            List<SourceTopics> views =
+                                    responses.stream().map(SourceTopics::new).toList();
+                            List<String> reasons = new ArrayList<>();
+                            for (LocalTopic topic : topics) {
+                                for (int index = 0; index < topic.partitionCount(); index++) {
+                                    String reason = compare(topic, index, ends, views, progress);
+                                    if (reason != null) {
+                                        reasons.add(Findings.partition(topic.inSource(index)) + ": " + reason);
+                                    }
+                                }
                             }
-                        }
-                    }
-                    return reasons;
-                }));
+                            return reasons;
+                        }));
     }
 
     private @Nullable String compare(

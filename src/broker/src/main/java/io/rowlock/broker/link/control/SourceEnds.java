@@ -1,24 +1,24 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.source.SourceOffsets;
+import io.rowlock.broker.link.source.SourceOffsets.Query;
+import io.rowlock.broker.link.source.SourceOffsets.Result;
+import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.source.SourceTopics.Leader;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.link.source.SourceCluster;
-import io.rowlock.broker.link.source.SourceOffsets;
-import io.rowlock.broker.link.source.SourcePartition;
-import io.rowlock.broker.link.source.SourceTopics;
-import io.rowlock.ports.async.Stages;
 import java.util.TreeMap;
-import io.rowlock.broker.link.source.SourceOffsets.Query;
-import io.rowlock.broker.link.source.SourceOffsets.Result;
-import io.rowlock.broker.link.source.SourceTopics.Leader;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The high watermarks of the source's partitions, from one pass over its brokers.
@@ -41,7 +41,8 @@ record SourceEnds(long readAtMillis, Map<PartitionId, End> ends, Map<SourceParti
             if (known.problem(topic.name(), topic.link()) != null) {
                 continue;
             }
-            int count = topic.link().state().isFinal() ? topic.link().copiedEnds().size() : topic.partitionCount();
+            int count =
+                    topic.link().state().isFinal() ? topic.link().copiedEnds().size() : topic.partitionCount();
             for (int index = 0; index < count; index++) {
                 SourcePartition partition = topic.inSource(index);
                 Leader leader = known.leader(partition);
@@ -54,18 +55,20 @@ record SourceEnds(long readAtMillis, Map<PartitionId, End> ends, Map<SourceParti
                 }
             }
         }
-        return Stages.forEach(byBroker.entrySet(), broker -> SourceOffsets.list(source, broker.getKey(), broker.getValue())
-                        .handle((results, failure) -> {
-                            for (Query query : broker.getValue()) {
-                                if (failure == null) {
-                                    Result result = results.getOrDefault(query.partition(), Result.MISSING);
-                                    all.add(Objects.requireNonNull(ids.get(query.partition())), query, result);
-                                } else {
-                                    all.missing.put(query.partition(), LinkException.describe(failure));
-                                }
-                            }
-                            return broker;
-                        }))
+        return Stages.forEach(
+                        byBroker.entrySet(),
+                        broker -> SourceOffsets.list(source, broker.getKey(), broker.getValue())
+                                .handle((results, failure) -> {
+                                    for (Query query : broker.getValue()) {
+                                        if (failure == null) {
+                                            Result result = results.getOrDefault(query.partition(), Result.MISSING);
+                                            all.add(Objects.requireNonNull(ids.get(query.partition())), query, result);
+                                        } else {
+                                            all.missing.put(query.partition(), LinkException.describe(failure));
+                                        }
+                                    }
+                                    return broker;
+                                }))
                 .thenApply(done -> all);
     }
 

@@ -1,26 +1,26 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.util.stream.IntStream;
-import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.protocol.message.LinkOffsetsRequest;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import io.rowlock.broker.link.spi.MetadataCopier;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.link.spi.MetadataCopier;
 import io.rowlock.ports.async.Stages;
-import java.util.function.Supplier;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import io.rowlock.protocol.message.LinkOffsetsRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Brings everything of one link except its records up to date: topics, settings, ACLs, schemas and group offsets. It belongs to one
@@ -111,7 +111,11 @@ final class SourceSync {
                     .thenCompose(brokers -> attempt("groups", this::readOffsets))
                     .thenCompose(done -> client.source().metadata(null))
                     .thenApply(SourceTopics::new)
-                    .thenCompose(source -> attempt("topics", () -> new TopicSync(node, client, source, false).run().thenAccept(findings::addAll))
+                    .thenCompose(source -> attempt(
+                                    "topics",
+                                    () -> new TopicSync(node, client, source, false)
+                                            .run()
+                                            .thenAccept(findings::addAll))
                             .thenCompose(synced -> afterTopics(source, synced)))
                     .thenApply(done -> List.copyOf(findings));
         }
@@ -128,25 +132,34 @@ final class SourceSync {
             List<LocalTopic> topics = topics().stream()
                     .filter(topic -> topic.isCopying() || topic.link().state() == LinkedTopic.State.PROMOTED)
                     .toList();
-            return readEnds(source, topics).thenCompose(ends -> copyMetadata(source).thenCompose(usable -> {
-                List<LocalTopic> covered = withoutLaterWrites(topics, ends);
-                SourceGroups.Reading reading = offsets;
-                ends.missing().entrySet().stream()
-                        .min(Comparator.comparing(each -> each.getKey().toString()))
-                        .ifPresent(each -> findings.add(Findings.blocking(
-                                "groups", "their offsets wait for the end of " + each.getKey() + ", but " + each.getValue())));
-                if (pending != null || reading == null || !synced || !usable || !ends.missing().isEmpty()) {
-                    return CompletableFuture.completedFuture(null);
-                }
-                OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends);
-                barrier.groups().stream()
-                        .filter(group -> last && reading.withMembers().contains(group.groupId()))
-                        .forEach(group -> findings.add(Findings.note(
-                                Findings.group(group.groupId()),
-                                "it still has members in the source. Its offsets keep following until it starts here")));
-                pending = barrier;
-                return releaseIfPassed(last ? BARRIER_POLLS_MAX : 0);
-            }));
+            return readEnds(source, topics)
+                    .thenCompose(ends -> copyMetadata(source).thenCompose(usable -> {
+                        List<LocalTopic> covered = withoutLaterWrites(topics, ends);
+                        SourceGroups.Reading reading = offsets;
+                        ends.missing().entrySet().stream()
+                                .min(Comparator.comparing(each -> each.getKey().toString()))
+                                .ifPresent(each -> findings.add(Findings.blocking(
+                                        "groups",
+                                        "their offsets wait for the end of " + each.getKey() + ", but "
+                                                + each.getValue())));
+                        if (pending != null
+                                || reading == null
+                                || !synced
+                                || !usable
+                                || !ends.missing().isEmpty()) {
+                            return CompletableFuture.completedFuture(null);
+                        }
+                        OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends);
+                        barrier.groups().stream()
+                                .filter(group -> last && reading.withMembers().contains(group.groupId()))
+                                .forEach(
+                                        group -> findings.add(
+                                                Findings.note(
+                                                        Findings.group(group.groupId()),
+                                                        "it still has members in the source. Its offsets keep following until it starts here")));
+                        pending = barrier;
+                        return releaseIfPassed(last ? BARRIER_POLLS_MAX : 0);
+                    }));
         }
 
         /** Super users bypass a DENY ACL, and an operator can lift a seal. */
@@ -163,10 +176,12 @@ final class SourceSync {
                 if (later == 0) {
                     kept.add(topic);
                 } else {
-                    findings.add(Findings.blocking(
-                            Findings.promoted(topic.name()),
-                            "the source has grown by " + later + " offsets since the promotion, and they are not copied."
-                                    + " Find the producer that still writes there. After a failback, delete this link"));
+                    findings.add(
+                            Findings.blocking(
+                                    Findings.promoted(topic.name()),
+                                    "the source has grown by " + later
+                                            + " offsets since the promotion, and they are not copied."
+                                            + " Find the producer that still writes there. After a failback, delete this link"));
                 }
             }
             return kept;
@@ -178,8 +193,10 @@ final class SourceSync {
                 return CompletableFuture.completedFuture(true);
             }
             MetadataCopier.Scope scope = LinkCheck.scope(client, source);
-            return Stages.forEach(node.ports().copiers(), copier -> attempt(copier.subject(), () -> copier.copy(scope))
-                            .thenApply(done -> done || !copier.precedesOffsets()))
+            return Stages.forEach(
+                            node.ports().copiers(),
+                            copier -> attempt(copier.subject(), () -> copier.copy(scope))
+                                    .thenApply(done -> done || !copier.precedesOffsets()))
                     .thenApply(results -> !results.contains(false));
         }
 
@@ -188,7 +205,8 @@ final class SourceSync {
             if (barrier == null) {
                 return CompletableFuture.completedFuture(null);
             }
-            List<LocalTopic> copying = barrier.topics().stream().filter(LocalTopic::isCopying).toList();
+            List<LocalTopic> copying =
+                    barrier.topics().stream().filter(LocalTopic::isCopying).toList();
             return Progress.read(node, LocalTopic.infos(copying)).thenCompose(progress -> {
                 Optional<SourcePartition> behind = barrier.waitsFor(progress);
                 if (!barrier.isValidIn(node.image())) {

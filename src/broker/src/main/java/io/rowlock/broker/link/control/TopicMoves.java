@@ -1,26 +1,26 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkResponse;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.time.Duration;
 import java.util.List;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Optional;
 import java.util.Set;
-import io.rowlock.ports.async.Stages;
-import java.util.function.Supplier;
-import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.TreeSet;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Promotes, fails over and seals topics, on the coordinator. A client repeats each request until it waits for nothing. */
 record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinitions definitions) {
@@ -35,7 +35,8 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
         Mode mode = session.definition().mode();
         boolean whole = request.topics().isEmpty();
         if (mode == Mode.FAILED_OVER) {
-            throw LinkException.invalid("the link " + request.name() + " has failed over, so there is nothing to promote");
+            throw LinkException.invalid(
+                    "the link " + request.name() + " has failed over, so there is nothing to promote");
         }
         if (selected(session, request).stream().noneMatch(LocalTopic::isCopying) && !(whole && mode.followsSource())) {
             return awaitBoundaries(session, request, List.of());
@@ -90,24 +91,31 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
     private CompletionStage<AlterLinkResponse> awaitBoundaries(
             LinkSession session, AlterLinkRequest request, List<LinkFinding> notes) {
         long deadline = node.clock().monotonicNanos() + POLL.toNanos() * POLLS_MAX;
-        return poll(deadline, () -> session.update().thenApply(status -> selected(session, request).stream()
-                        .filter(topic -> !topic.link().state().isFinal())
-                        .map(topic -> Findings.topic(topic.name())
-                                + ": its partitions have not all committed the boundary. Each needs a leader and its minimum ISR")
-                        .toList()))
+        return poll(
+                        deadline,
+                        () -> session.update()
+                                .thenApply(status -> selected(session, request).stream()
+                                        .filter(topic -> !topic.link().state().isFinal())
+                                        .map(
+                                                topic -> Findings.topic(topic.name())
+                                                        + ": its partitions have not all committed the boundary. Each needs a leader and its minimum ISR")
+                                        .toList()))
                 .thenApply(waiting -> response(session, request, waiting, notes));
     }
 
     private CompletionStage<List<String>> poll(long deadlineNanos, Supplier<CompletionStage<List<String>>> reasons) {
-        return reasons.get().thenCompose(waiting -> waiting.isEmpty() || node.clock().monotonicNanos() - deadlineNanos > 0
-                ? CompletableFuture.completedFuture(waiting)
-                : node.pause(POLL).thenCompose(over -> poll(deadlineNanos, reasons)));
+        return reasons.get()
+                .thenCompose(waiting -> waiting.isEmpty() || node.clock().monotonicNanos() - deadlineNanos > 0
+                        ? CompletableFuture.completedFuture(waiting)
+                        : node.pause(POLL).thenCompose(over -> poll(deadlineNanos, reasons)));
     }
 
     private static AlterLinkResponse response(
             LinkSession session, AlterLinkRequest request, List<String> waiting, List<LinkFinding> notes) {
         return new AlterLinkResponse()
-                .setTopics(selected(session, request).stream().map(LocalTopic::name).toList())
+                .setTopics(selected(session, request).stream()
+                        .map(LocalTopic::name)
+                        .toList())
                 .setWaitingFor(waiting.stream().limit(REASONS_MAX).toList())
                 .setFindings(notes);
     }
@@ -121,26 +129,31 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
         List<ConfigChange> changes = distinct.stream()
                 .map(name -> new ConfigChange(
                         new ConfigResource.Topic(name),
-                        (current, overrides) -> new ConfigChange.Decision.Replace(LinkedTopic.withSeal(current, sealed))))
+                        (current, overrides) ->
+                                new ConfigChange.Decision.Replace(LinkedTopic.withSeal(current, sealed))))
                 .toList();
         long deadline = node.clock().monotonicNanos() + POLL.toNanos() * POLLS_MAX;
         return LocalTopic.commit(node, changes)
                 .thenCompose(done -> poll(deadline, () -> {
                     List<TopicInfo> topics = existing(distinct);
-                    return Progress.read(node, topics).thenApply(progress -> topics.stream()
-                            .filter(topic -> !progress.all(topic, report -> report.sealed() == sealed))
-                            .map(topic -> Findings.topic(topic.name()) + ": not all its leaders have applied the change")
-                            .limit(REASONS_MAX)
-                            .toList());
+                    return Progress.read(node, topics)
+                            .thenApply(progress -> topics.stream()
+                                    .filter(topic -> !progress.all(topic, report -> report.sealed() == sealed))
+                                    .map(topic -> Findings.topic(topic.name())
+                                            + ": not all its leaders have applied the change")
+                                    .limit(REASONS_MAX)
+                                    .toList());
                 }))
-                .thenApply(waiting -> new AlterLinkResponse().setTopics(distinct).setWaitingFor(waiting));
+                .thenApply(
+                        waiting -> new AlterLinkResponse().setTopics(distinct).setWaitingFor(waiting));
     }
 
     private List<TopicInfo> existing(List<String> names) {
         MetadataImage image = node.image();
         return names.stream()
                 .map(name -> Optional.ofNullable(image.topic(name))
-                        .orElseThrow(() -> new LinkException(ErrorCode.RESOURCE_NOT_FOUND, "there is no topic " + name)))
+                        .orElseThrow(
+                                () -> new LinkException(ErrorCode.RESOURCE_NOT_FOUND, "there is no topic " + name)))
                 .toList();
     }
 }

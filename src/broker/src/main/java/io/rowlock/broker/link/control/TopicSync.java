@@ -1,34 +1,34 @@
 package io.rowlock.broker.link.control;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.cluster.store.ConfigChange;
-import io.rowlock.broker.cluster.link.CopyHistory;
-import io.rowlock.broker.cluster.store.CreateTopicResult;
-import java.util.HashSet;
-import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import java.util.Map;
+import io.rowlock.broker.api.topics.Placement;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.rowlock.broker.cluster.image.PartitionInfo;
-import io.rowlock.broker.api.topics.Placement;
-import java.util.Set;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.ports.async.Stages;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import java.util.UUID;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.DescribeLinksResponse.TopicOrigin;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One comparison of a link's topics with the source's. It creates and grows topics, and copies their settings. It never deletes one. A
@@ -74,7 +74,8 @@ final class TopicSync {
         copying.forEach(topic -> described.add(topic.name()));
         return CopiedSettings.read(client.source(), described, node.settings().get(), findings::add)
                 .thenCompose(this::apply)
-                .thenCompose(done -> failback.origins(existing.stream().map(TopicInfo::name).toList()))
+                .thenCompose(done ->
+                        failback.origins(existing.stream().map(TopicInfo::name).toList()))
                 .thenCompose(origins -> Stages.forEach(existing, topic -> takeOver(topic, origins.get(topic.name()))))
                 .thenApply(obstacles -> {
                     obstacles.forEach(obstacle -> obstacle.ifPresent(findings::add));
@@ -109,9 +110,11 @@ final class TopicSync {
         }
         client.settings().topics().names().stream()
                 .filter(name -> client.settings().selects(name) && !handled.contains(name) && image.topic(name) == null)
-                .forEach(name -> findings.add(Findings.blocking(
-                        Findings.topic(name),
-                        "the source has no such topic, or hides it from the link's user. Check the name, and grant Read on it")));
+                .forEach(
+                        name -> findings.add(
+                                Findings.blocking(
+                                        Findings.topic(name),
+                                        "the source has no such topic, or hides it from the link's user. Check the name, and grant Read on it")));
     }
 
     private boolean isOwn(TopicInfo topic) {
@@ -128,7 +131,8 @@ final class TopicSync {
         for (LocalTopic topic : copying) {
             attempt(topic.name(), () -> grow(topic).ifPresent(added::add));
             CopiedSettings copied = settings.get(topic.name());
-            if (copied != null && !copied.addTo(topic.info().configs()).equals(topic.info().configs())) {
+            if (copied != null
+                    && !copied.addTo(topic.info().configs()).equals(topic.info().configs())) {
                 changed.add(topic.change(copied::addTo));
             }
         }
@@ -162,7 +166,8 @@ final class TopicSync {
             if (results.get(i) instanceof CreateTopicResult.NameTaken taken) {
                 findings.add(Findings.blocking(
                         Findings.topic(topics.get(i).name()),
-                        "its name collides with the topic " + taken.existingName() + " here. Delete that, or exclude this one"));
+                        "its name collides with the topic " + taken.existingName()
+                                + " here. Delete that, or exclude this one"));
             }
         }
     }
@@ -176,7 +181,8 @@ final class TopicSync {
                     node.settings().get().defaultReplicationFactor(),
                     Math.min(inSource, image.nodes().size()));
         }
-        LinkedTopic link = LinkedTopic.copying(client.definition().name(), node.random().uuid(), original.topicId());
+        LinkedTopic link =
+                LinkedTopic.copying(client.definition().name(), node.random().uuid(), original.topicId());
         return new NewTopic(
                 node.random().uuid(),
                 name,
@@ -190,16 +196,19 @@ final class TopicSync {
         if (count <= 0) {
             return Optional.empty();
         }
-        List<List<Integer>> replicas =
-                topic.info().partitions().stream().map(PartitionInfo::targetReplicas).toList();
+        List<List<Integer>> replicas = topic.info().partitions().stream()
+                .map(PartitionInfo::targetReplicas)
+                .toList();
         return Optional.of(new NewPartitions(
-                topic.info().id(), replicas.size(), place(replicas, count, replicas.get(0).size())));
+                topic.info().id(),
+                replicas.size(),
+                place(replicas, count, replicas.get(0).size())));
     }
 
     private List<List<Integer>> place(List<List<Integer>> present, int count, int factor) {
         if (linkedPartitions + count > PARTITIONS_MAX) {
-            throw new IllegalArgumentException("a cluster copies at most " + PARTITIONS_MAX
-                    + " partitions at a time. Promote other topics first");
+            throw new IllegalArgumentException(
+                    "a cluster copies at most " + PARTITIONS_MAX + " partitions at a time. Promote other topics first");
         }
         List<List<Integer>> replicas = Placement.place(image, present, count, factor, node.random());
         linkedPartitions += count;

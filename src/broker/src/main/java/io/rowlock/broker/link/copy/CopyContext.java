@@ -1,14 +1,14 @@
 package io.rowlock.broker.link.copy;
 
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.spi.LinkEnvironment;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.link.source.SourceCluster;
 
 /**
  * What the copies of one link on one node share. Confined to {@link #executor}.
@@ -99,8 +99,8 @@ final class CopyContext {
     void onReceived(long bytes) {
         long limit = client.settings().bytesPerSecond();
         if (limit > 0 && bytes > 0) {
-            Duration delay = Duration.ofNanos(
-                    Math.max(0, throttledUntilNanos - nowNanos()) + bytes * NANOS_PER_SECOND / limit);
+            Duration delay =
+                    Duration.ofNanos(Math.max(0, throttledUntilNanos - nowNanos()) + bytes * NANOS_PER_SECOND / limit);
             throttledUntilNanos = nowNanos() + delay.toNanos();
             after(delay, () -> {});
         }

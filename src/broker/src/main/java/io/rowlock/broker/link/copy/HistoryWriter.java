@@ -1,17 +1,17 @@
 package io.rowlock.broker.link.copy;
 
-import java.util.concurrent.atomic.AtomicLong;
-import io.rowlock.ports.async.Batcher;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.cluster.link.CopyHistory;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.async.Batcher;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Stores the {@link CopyHistory} of this node's partitions. Concurrent requests share one metadata change. Thread-safe. */
 final class HistoryWriter {
@@ -36,7 +36,8 @@ final class HistoryWriter {
 
     /** A leader epoch belongs to one process, so this counter orders all announcements of that epoch. */
     CopyHistory.SourceEpoch announce(int leaderEpoch, long startOffset, int sourceEpoch) {
-        return new CopyHistory.SourceEpoch(leaderEpoch, startOffset, sourceEpoch, timeline(), sequence.incrementAndGet());
+        return new CopyHistory.SourceEpoch(
+                leaderEpoch, startOffset, sourceEpoch, timeline(), sequence.incrementAndGet());
     }
 
     long timeline() {

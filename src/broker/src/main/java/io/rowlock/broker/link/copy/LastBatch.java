@@ -1,12 +1,12 @@
 package io.rowlock.broker.link.copy;
 
-import io.rowlock.log.file.BatchScanner;
-import io.rowlock.log.file.FileRecords;
-import java.io.IOException;
-import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadResult;
+import io.rowlock.log.file.BatchScanner;
+import io.rowlock.log.file.FileRecords;
+import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**

@@ -1,28 +1,28 @@
 package io.rowlock.broker.link.copy;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.HashSet;
-import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.partition.Partition;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import io.rowlock.broker.cluster.link.LinkedTopic;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.Set;
-import io.rowlock.broker.link.source.SourceTopics;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the copies of one link on this node, and finds their leaders in the source. Confined to the link's executor. */
 final class LinkCopier {
@@ -96,8 +96,10 @@ final class LinkCopier {
         refreshing = true;
         List<PartitionCopy> queried = List.copyOf(copies.values());
         List<PartitionCopy> waiting = List.copyOf(starting);
-        Set<String> topics = queried.stream().map(copy -> copy.id().topic()).collect(Collectors.toCollection(TreeSet::new));
-        // A former leader may have announced a source epoch after the election, and replicated its records to this node.
+        Set<String> topics =
+                queried.stream().map(copy -> copy.id().topic()).collect(Collectors.toCollection(TreeSet::new));
+        // A former leader may have announced a source epoch after the election, and replicated its records to this
+        // node.
         CompletionStage<Boolean> caughtUp = waiting.isEmpty()
                 ? CompletableFuture.completedFuture(true)
                 : context.environment().catchUp().get().handle((done, failure) -> failure == null);
@@ -109,7 +111,8 @@ final class LinkCopier {
                 refreshing = false;
                 refreshedAtNanos = context.nowNanos();
                 Set<PartitionCopy> running = new HashSet<>(copies.values());
-                List<PartitionCopy> remaining = queried.stream().filter(running::contains).toList();
+                List<PartitionCopy> remaining =
+                        queried.stream().filter(running::contains).toList();
                 if (failure == null) {
                     onMetadata(remaining, new SourceTopics(response));
                 } else {

@@ -1,43 +1,43 @@
 package io.rowlock.broker.link.copy;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import io.rowlock.broker.metrics.BrokerMetrics;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
-import java.util.HashSet;
-import io.rowlock.log.transaction.LinkBoundary;
-import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.partition.LinkedLog;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.replication.SerialExecutor;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.LinkProgressRequest;
 import io.rowlock.protocol.message.LinkProgressResponse;
-import io.rowlock.broker.partition.LinkedLog;
-import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.metrics.MetricSink;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.Optional;
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.cluster.image.PartitionInfo;
-import io.rowlock.broker.partition.PartitionView;
-import java.util.function.Predicate;
-import io.rowlock.ports.Scheduler;
-import io.rowlock.broker.replication.SerialExecutor;
 import java.util.Set;
-import io.rowlock.ports.async.Stages;
-import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.TreeMap;
 import java.util.UUID;
-import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the linked partitions that this node leads: copies them, writes their boundaries, and reports their progress. It has no timer
@@ -112,7 +112,10 @@ public final class LinkedPartitions {
         for (TopicInfo topic : image.topics().stream().filter(wanted).toList()) {
             for (PartitionInfo info : topic.partitions()) {
                 Partition partition = info.leader() == environment.nodeId()
-                        ? environment.partitions().find(topic.id(), "", info.index()).partition()
+                        ? environment
+                                .partitions()
+                                .find(topic.id(), "", info.index())
+                                .partition()
                         : null;
                 if (partition != null && partition.view().status() == PartitionView.Status.LEADING) {
                     led.add(partition);
@@ -130,18 +133,26 @@ public final class LinkedPartitions {
     }
 
     private void writeBoundary(Partition partition, LinkedTopic link) {
-        partition.linkedLog().writeBoundary().thenAcceptAsync(producers -> {
-            if (!producers.isEmpty()) {
-                aborted.put(new CopyHistory.Key(link.copyId(), partition.key().index()), producers);
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "The failover of link {0} aborts the transactions of the producers {1} in partition {2}. "
-                                + "They may be committed in other partitions.",
-                        link.link(),
-                        producers,
-                        partition);
-            }
-        }, executor);
+        partition
+                .linkedLog()
+                .writeBoundary()
+                .thenAcceptAsync(
+                        producers -> {
+                            if (!producers.isEmpty()) {
+                                aborted.put(
+                                        new CopyHistory.Key(
+                                                link.copyId(), partition.key().index()),
+                                        producers);
+                                LOG.log(
+                                        System.Logger.Level.WARNING,
+                                        "The failover of link {0} aborts the transactions of the producers {1} in partition {2}. "
+                                                + "They may be committed in other partitions.",
+                                        link.link(),
+                                        producers,
+                                        partition);
+                            }
+                        },
+                        executor);
     }
 
     private void updateCopiers(Map<String, LinkDefinition> links, Map<String, List<Partition>> copying) {
@@ -157,13 +168,16 @@ public final class LinkedPartitions {
         unusable.clear();
         copying.forEach((name, partitions) -> {
             LinkDefinition link = links.get(name);
-            if (link == null || link.mode() == LinkDefinition.Mode.PAUSED || link.mode() == LinkDefinition.Mode.FAILED_OVER) {
+            if (link == null
+                    || link.mode() == LinkDefinition.Mode.PAUSED
+                    || link.mode() == LinkDefinition.Mode.FAILED_OVER) {
                 return;
             }
             try {
                 copiers.computeIfAbsent(name, any -> newCopier(link)).update(partitions);
             } catch (LinkException e) {
-                unusable.put(name, "node " + environment.nodeId() + " cannot use the link's settings: " + e.getMessage());
+                unusable.put(
+                        name, "node " + environment.nodeId() + " cannot use the link's settings: " + e.getMessage());
             }
         });
     }
@@ -181,8 +195,14 @@ public final class LinkedPartitions {
     public CompletionStage<LinkProgressResponse> progress(LinkProgressRequest request) {
         Set<UUID> ids = new HashSet<>(request.topics());
         List<Partition> led = led(environment.image(), topic -> ids.contains(topic.id()));
-        return Stages.forEach(led, partition -> partition.linkedLog().state().thenApplyAsync(
-                        state -> Optional.ofNullable(state).map(known -> describe(partition, known)), executor))
+        return Stages.forEach(
+                        led,
+                        partition -> partition
+                                .linkedLog()
+                                .state()
+                                .thenApplyAsync(
+                                        state -> Optional.ofNullable(state).map(known -> describe(partition, known)),
+                                        executor))
                 .thenApply(all -> new LinkProgressResponse()
                         .setPartitions(all.stream().flatMap(Optional::stream).toList()));
     }
@@ -203,10 +223,13 @@ public final class LinkedPartitions {
             progress.setCopiedEnd(boundary.copiedEnd())
                     .setBoundary(boundary.offset() < view.highWatermark() ? boundary.offset() : -1)
                     .setAbortedProducers(aborted.getOrDefault(
-                            new CopyHistory.Key(boundary.copyId(), partition.key().index()), List.of()));
+                            new CopyHistory.Key(
+                                    boundary.copyId(), partition.key().index()),
+                            List.of()));
         } else if (link != null && link.state() == LinkedTopic.State.COPYING) {
             LinkCopier copier = copiers.get(link.link());
-            PartitionCopy copy = copier == null ? null : copier.copyOf(partition.key().id());
+            PartitionCopy copy =
+                    copier == null ? null : copier.copyOf(partition.key().id());
             if (copy != null && copy.isFor(partition, view.leaderEpoch(), link)) {
                 copy.describe(progress);
             } else {

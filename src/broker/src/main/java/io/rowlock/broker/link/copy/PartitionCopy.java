@@ -1,36 +1,36 @@
 package io.rowlock.broker.link.copy;
 
-import io.rowlock.broker.partition.AppendOutcome;
-import io.rowlock.protocol.BufferRecords;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import io.rowlock.broker.cluster.link.CopyHistory.SourceEpoch;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.SourceOffsets;
+import io.rowlock.broker.link.source.SourceOffsets.Result;
+import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.broker.link.source.SourceTopics;
+import io.rowlock.broker.link.source.SourceTopics.Leader;
+import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.broker.partition.AppendOutcome;
+import io.rowlock.broker.partition.LogStartOffsetManager;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.protocol.BufferRecords;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
+import io.rowlock.protocol.record.RecordBatch;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import io.rowlock.broker.cluster.link.CopyHistory;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.log.transaction.LinkBoundary;
-import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.broker.link.source.LinkException;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import io.rowlock.broker.partition.LogStartOffsetManager;
 import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.protocol.record.RecordBatch;
-import io.rowlock.broker.link.source.SourceOffsets;
-import io.rowlock.broker.link.source.SourcePartition;
-import io.rowlock.broker.link.source.SourceTopics;
-import java.util.UUID;
-import io.netty.buffer.Unpooled;
-import io.rowlock.broker.cluster.link.CopyHistory.SourceEpoch;
-import io.rowlock.broker.link.source.SourceOffsets.Result;
-import io.rowlock.broker.link.source.SourceTopics.Leader;
-import io.rowlock.protocol.message.FetchResponse.PartitionData;
-import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
 
 /**
  * Copies one partition for one local leader epoch. Confined to the link's executor.
@@ -47,6 +47,9 @@ final class PartitionCopy {
 
     /** A failure is reported once it has lasted longer than an election does. */
     private static final long REPORT_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
+
+    /** A new leader's high watermark may trail its log for a while, so a missing record counts as truncated only after this time. */
+    private static final long MISSING_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
     /** What the copy needs next. */
     enum Step {
@@ -87,6 +90,7 @@ final class PartitionCopy {
 
     private int lastSourceEpoch;
     private @Nullable LastBatch lastBatch;
+    private long comparingSinceNanos;
 
     /** The stored announcement that covers the next batch, if it has that epoch. */
     private @Nullable SourceEpoch announced;
@@ -208,7 +212,10 @@ final class PartitionCopy {
             lastSourceEpoch = last.sourceEpoch();
             step = Step.CHECK_EPOCH;
         } else {
-            then(CompletableFuture.supplyAsync(() -> LastBatch.read(log), context.environment().readers()), this::compare);
+            then(
+                    CompletableFuture.supplyAsync(
+                            () -> LastBatch.read(log), context.environment().readers()),
+                    this::compare);
         }
     }
 
@@ -221,6 +228,7 @@ final class PartitionCopy {
             tombstones.completeAt(Math.min(batch.maxTimestamp(), context.nowMillis()));
         }
         lastBatch = batch;
+        comparingSinceNanos = context.nowNanos();
         step = Step.CHECK_BATCH;
     }
 
@@ -282,9 +290,11 @@ final class PartitionCopy {
     }
 
     private void checkBatch(@Nullable RecordBatch batch) {
-        if (batch == null) {
-            note("the source has not returned its record at offset " + (end - 1) + ", which is the last one here", false);
-        } else if (Objects.requireNonNull(lastBatch).matches(batch)) {
+        if (batch == null && context.nowNanos() - comparingSinceNanos < MISSING_NANOS_MAX) {
+            note(
+                    "the source has not returned its record at offset " + (end - 1) + ", which is the last one here",
+                    false);
+        } else if (batch != null && Objects.requireNonNull(lastBatch).matches(batch)) {
             onVerified();
         } else {
             diverged();
@@ -306,8 +316,9 @@ final class PartitionCopy {
         } else if (batches.baseOffset() < end) {
             diverged();
         } else if (batches.thinned() && tombstones.hasPassed(context.nowMillis())) {
-            stop("the copy was behind for longer than delete.retention.ms, and the source has compacted records that it lacks."
-                    + " It may have missed tombstones. " + SourceTopics.remedy(id.topic()));
+            stop(
+                    "the copy was behind for longer than delete.retention.ms, and the source has compacted records that it lacks."
+                            + " It may have missed tombstones. " + SourceTopics.remedy(id.topic()));
         } else {
             append(batches);
         }
@@ -381,9 +392,11 @@ final class PartitionCopy {
             }
             ByteBuf gap = new LinkBoundary(LinkBoundary.GAP, end, offset - 1).toBatch(leaderEpoch, context.nowMillis());
             CopyHistory unknown = new CopyHistory(-1, List.of(context.history().announce(leaderEpoch, end, -1)));
-            then(context.history().add(key, unknown), stored -> then(
-                    partition.linkedLog().append(link.copyId(), leaderEpoch, end, gap),
-                    result -> retry("the source has deleted the records before offset " + offset)));
+            then(
+                    context.history().add(key, unknown),
+                    stored -> then(
+                            partition.linkedLog().append(link.copyId(), leaderEpoch, end, gap),
+                            result -> retry("the source has deleted the records before offset " + offset)));
         });
     }
 
@@ -407,16 +420,21 @@ final class PartitionCopy {
     }
 
     private void storeDeadlineIfDue() {
-        if (storingDeadline || !tombstones.shouldReplace(context.history().read(key).tombstonesKeptUntil())) {
+        if (storingDeadline
+                || !tombstones.shouldReplace(context.history().read(key).tombstonesKeptUntil())) {
             return;
         }
         storingDeadline = true;
-        context.whenDone(context.history().add(key, new CopyHistory(tombstones.keptUntil(), List.of())), (done, failure) -> {
-            storingDeadline = false;
-            if (failure != null) {
-                LOG.log(System.Logger.Level.DEBUG, "Cannot store the progress of linked partition " + partition, failure);
-            }
-        });
+        context.whenDone(
+                context.history().add(key, new CopyHistory(tombstones.keptUntil(), List.of())), (done, failure) -> {
+                    storingDeadline = false;
+                    if (failure != null) {
+                        LOG.log(
+                                System.Logger.Level.DEBUG,
+                                "Cannot store the progress of linked partition " + partition,
+                                failure);
+                    }
+                });
     }
 
     /** The source has rejected a request for this partition. */
@@ -442,8 +460,9 @@ final class PartitionCopy {
     }
 
     private void diverged() {
-        stop("the source no longer has the record at offset " + (end - 1) + " that was copied. It has truncated its log,"
-                + " as after an unclean election. " + SourceTopics.remedy(id.topic()));
+        stop("the source no longer has the record at offset " + (end - 1)
+                + " that was copied. It has truncated its log," + " as after an unclean election. "
+                + SourceTopics.remedy(id.topic()));
     }
 
     private void stop(String cause) {

@@ -1,10 +1,10 @@
 package io.rowlock.broker.link.copy;
 
 import io.netty.buffer.ByteBuf;
-import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
-import org.jspecify.annotations.Nullable;
+import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.record.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The leading batches of a fetch response that have the same leader epoch in the source. They are validated, and stamped with the local

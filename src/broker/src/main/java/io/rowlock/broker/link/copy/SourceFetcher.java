@@ -1,34 +1,34 @@
 package io.rowlock.broker.link.copy;
 
-import java.util.ArrayList;
-import java.util.function.BiConsumer;
-import java.util.Comparator;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.message.FetchRequest;
-import io.rowlock.protocol.message.FetchResponse;
-import java.util.HashMap;
-import java.util.HashSet;
+import io.rowlock.broker.link.copy.PartitionCopy.Step;
 import io.rowlock.broker.link.source.LinkException;
-import java.util.List;
-import java.util.Map;
-import io.rowlock.net.peer.ReceivedRecords;
-import java.util.Set;
 import io.rowlock.broker.link.source.SourceOffsets;
+import io.rowlock.broker.link.source.SourceOffsets.Query;
+import io.rowlock.broker.link.source.SourceOffsets.Result;
 import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.source.SourceRequest;
 import io.rowlock.broker.link.source.SourceTopics;
-import java.util.UUID;
-import io.rowlock.broker.link.copy.PartitionCopy.Step;
-import io.rowlock.broker.link.source.SourceOffsets.Query;
-import io.rowlock.broker.link.source.SourceOffsets.Result;
+import io.rowlock.net.peer.ReceivedRecords;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.Records;
+import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
 import io.rowlock.protocol.message.FetchRequest.FetchTopic;
+import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Sends the requests of the copies whose leader is one broker of the source, one request at a time. Confined to the link's executor.
@@ -78,11 +78,15 @@ final class SourceFetcher {
         List<Sent> epochs = at(Step.CHECK_EPOCH);
         List<Sent> starts = at(Step.FIND_START);
         if (!epochs.isEmpty()) {
-            await(epochs, SourceOffsets.epochEnds(context.source(), broker, queries(epochs)), results ->
-                    dispatch(epochs, results, PartitionCopy::onEpochEnd));
+            await(
+                    epochs,
+                    SourceOffsets.epochEnds(context.source(), broker, queries(epochs)),
+                    results -> dispatch(epochs, results, PartitionCopy::onEpochEnd));
         } else if (!starts.isEmpty()) {
-            await(starts, SourceOffsets.list(context.source(), broker, queries(starts)), results ->
-                    dispatch(starts, results, PartitionCopy::onLogStart));
+            await(
+                    starts,
+                    SourceOffsets.list(context.source(), broker, queries(starts)),
+                    results -> dispatch(starts, results, PartitionCopy::onLogStart));
         } else if (context.mayFetch()) {
             fetch(at(Step.FETCH, Step.CHECK_BATCH));
         }
@@ -107,7 +111,8 @@ final class SourceFetcher {
             List<Sent> all, Map<SourcePartition, Result> results, BiConsumer<PartitionCopy, Result> handler) {
         all.stream()
                 .filter(Sent::isCurrent)
-                .forEach(sent -> handler.accept(sent.copy(), results.getOrDefault(sent.copy().id(), Result.MISSING)));
+                .forEach(sent -> handler.accept(
+                        sent.copy(), results.getOrDefault(sent.copy().id(), Result.MISSING)));
     }
 
     private void fetch(List<Sent> all) {
@@ -117,7 +122,8 @@ final class SourceFetcher {
         List<FetchTopic> topics = new ArrayList<>();
         for (Sent sent : all) {
             PartitionCopy copy = sent.copy();
-            if (topics.isEmpty() || !topics.get(topics.size() - 1).topic().equals(copy.id().topic())) {
+            if (topics.isEmpty()
+                    || !topics.get(topics.size() - 1).topic().equals(copy.id().topic())) {
                 topics.add(new FetchTopic()
                         .setTopic(copy.id().topic())
                         .setTopicId(copy.sourceTopicId())
@@ -189,7 +195,9 @@ final class SourceFetcher {
                 handler.accept(result);
             } else {
                 context.markMetadataStale();
-                all.stream().filter(Sent::isCurrent).forEach(sent -> sent.copy().retry(LinkException.describe(failure)));
+                all.stream()
+                        .filter(Sent::isCurrent)
+                        .forEach(sent -> sent.copy().retry(LinkException.describe(failure)));
             }
         });
     }

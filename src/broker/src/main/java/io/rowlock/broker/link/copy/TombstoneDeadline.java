@@ -1,7 +1,7 @@
 package io.rowlock.broker.link.copy;
 
-import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.log.compaction.CompactionConfig;
 
 /**
  * Knows until when the source keeps the tombstones and markers that a copy lacks. Not thread-safe.

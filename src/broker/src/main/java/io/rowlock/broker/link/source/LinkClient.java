@@ -1,10 +1,10 @@
 package io.rowlock.broker.link.source;
 
 import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.protocol.link.LinkSettingNames;
 import java.util.Map;
 import java.util.Objects;
-import io.rowlock.net.peer.PeerNetwork;
 import java.util.TreeMap;
 
 /** One version of a link's definition, with its connections. The owner closes them. */

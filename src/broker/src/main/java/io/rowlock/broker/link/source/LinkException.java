@@ -1,8 +1,8 @@
 package io.rowlock.broker.link.source;
 
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import java.util.Objects;
-import io.rowlock.ports.async.Stages;
 
 /** A failure that the user of a link can understand. Its message says what failed and what to do, and has no credential. */
 public final class LinkException extends RuntimeException {

@@ -1,11 +1,11 @@
 package io.rowlock.broker.link.source;
 
-import io.rowlock.protocol.link.LinkSettingNames;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.protocol.link.LinkSettingNames;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The validated settings of a link.
@@ -28,7 +28,8 @@ public record LinkSettings(
         }
         NameSelector topics = selector(all, LinkSettingNames.TOPICS, "");
         if (topics.isEmpty() || !all.containsKey(LinkSettingNames.SOURCE)) {
-            throw LinkException.invalid("a link needs the source's address and at least one topic. Set --source and --topic");
+            throw LinkException.invalid(
+                    "a link needs the source's address and at least one topic. Set --source and --topic");
         }
         return new LinkSettings(
                 topics,

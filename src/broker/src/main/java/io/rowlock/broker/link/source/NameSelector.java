@@ -1,14 +1,14 @@
 package io.rowlock.broker.link.source;
 
+import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.regex.RejectedPatternException;
+import io.rowlock.regex.UserPattern;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Predicate;
-import io.rowlock.regex.RejectedPatternException;
 import java.util.Set;
-import io.rowlock.broker.cluster.image.TopicNames;
 import java.util.TreeSet;
-import io.rowlock.regex.UserPattern;
+import java.util.function.Predicate;
 
 /** Selects topics or groups by their names, and by regular expressions for a whole name. Immutable. */
 public final class NameSelector implements Predicate<String> {
@@ -24,7 +24,8 @@ public final class NameSelector implements Predicate<String> {
      * @throws LinkException if an expression is invalid, or there are too many entries
      */
     NameSelector(String setting, String lines) {
-        for (String line : lines.lines().map(String::strip).filter(text -> !text.isEmpty()).toList()) {
+        for (String line :
+                lines.lines().map(String::strip).filter(text -> !text.isEmpty()).toList()) {
             if (TopicNames.problem(line) == null) {
                 names.add(line);
             } else {

@@ -1,27 +1,27 @@
 package io.rowlock.broker.link.source;
 
+import io.rowlock.broker.link.source.SourceConnection.Address;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.message.MetadataRequest;
+import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
+import io.rowlock.protocol.message.MetadataResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.protocol.message.MetadataRequest;
-import io.rowlock.protocol.message.MetadataResponse;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.rowlock.net.peer.PeerNetwork;
-import io.rowlock.ports.async.Stages;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import io.rowlock.broker.link.source.SourceConnection.Address;
-import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of one link on one node to its source. It sends each request once, and the caller retries. Every failure is a
@@ -142,7 +142,8 @@ public final class SourceCluster {
             address = brokers.get(broker);
         }
         return address == null
-                ? CompletableFuture.failedFuture(LinkException.unavailable("broker " + broker + " of the source is down"))
+                ? CompletableFuture.failedFuture(
+                        LinkException.unavailable("broker " + broker + " of the source is down"))
                 : send(new Route(address, request.api() == ApiKey.FETCH), request);
     }
 

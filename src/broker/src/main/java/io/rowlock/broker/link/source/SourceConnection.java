@@ -1,17 +1,17 @@
 package io.rowlock.broker.link.source;
 
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
-import io.rowlock.protocol.message.ApiVersionsRequest;
-import io.rowlock.protocol.message.ApiVersionsResponse;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
-import java.util.Map;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.ApiVersionsRequest;
+import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 /** An open connection to a broker of the source, with the API versions that the broker serves. Thread-safe. */
 record SourceConnection(Address address, PeerConnection connection, Map<Short, ApiVersion> versions) {

@@ -1,31 +1,30 @@
 package io.rowlock.broker.link.source;
 
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
-import java.util.function.Function;
-import java.util.HashSet;
-import java.util.List;
 import io.rowlock.protocol.message.ListGroupsRequest;
 import io.rowlock.protocol.message.ListGroupsResponse;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.rowlock.protocol.message.OffsetFetchRequest;
-import io.rowlock.protocol.message.OffsetFetchResponse;
-import java.util.function.Predicate;
-import java.util.Set;
-import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.OffsetFetchRequest;
 import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
-
+import io.rowlock.protocol.message.OffsetFetchResponse;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the committed offsets of the source's groups. One read may run at a time. */
 public final class SourceGroups {
@@ -76,10 +75,12 @@ public final class SourceGroups {
     public CompletionStage<Reading> read(boolean stable) {
         Reading reading = new Reading();
         Set<String> unlisted = new ConcurrentSkipListSet<>(known);
-        return Stages.forEach(source.brokers(), broker -> list(broker, reading).thenCompose(groups -> {
-                    groups.forEach(unlisted::remove);
-                    return fetch(broker, groups, stable, reading);
-                }))
+        return Stages.forEach(
+                        source.brokers(),
+                        broker -> list(broker, reading).thenCompose(groups -> {
+                            groups.forEach(unlisted::remove);
+                            return fetch(broker, groups, stable, reading);
+                        }))
                 .thenCompose(listed -> inTurn(unlisted, group -> findAndFetch(group, stable, reading)))
                 .thenApply(done -> {
                     Set<String> seen = new HashSet<>(reading.offsets().keySet());
@@ -131,26 +132,32 @@ public final class SourceGroups {
         for (int from = 0; from < groups.size(); from += GROUPS_PER_REQUEST) {
             chunks.add(groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_REQUEST)));
         }
-        return inTurn(chunks, chunk -> fetchMany(broker, chunk, stable, reading).exceptionallyCompose(failure ->
-                Stages.cause(failure) instanceof LinkException e && e.error() == ErrorCode.UNSUPPORTED_VERSION
-                        ? inTurn(chunk, group -> fetchOne(broker, group, stable, reading))
-                        : CompletableFuture.failedFuture(failure)));
+        return inTurn(
+                chunks,
+                chunk -> fetchMany(broker, chunk, stable, reading)
+                        .exceptionallyCompose(failure -> Stages.cause(failure) instanceof LinkException e
+                                        && e.error() == ErrorCode.UNSUPPORTED_VERSION
+                                ? inTurn(chunk, group -> fetchOne(broker, group, stable, reading))
+                                : CompletableFuture.failedFuture(failure)));
     }
 
     private CompletionStage<Void> fetchMany(int broker, List<String> groups, boolean stable, Reading reading) {
         OffsetFetchRequest request = new OffsetFetchRequest()
                 .setRequireStable(stable)
                 .setGroups(groups.stream()
-                        .map(group -> new OffsetFetchRequestGroup().setGroupId(group).setTopics(null))
+                        .map(group ->
+                                new OffsetFetchRequestGroup().setGroupId(group).setTopics(null))
                         .toList());
         return source.send(broker, SourceRequest.of(request, FIRST_BATCHED_VERSION, 9, OffsetFetchResponse.class))
                 .thenAccept(response -> response.groups().forEach(group -> {
                     List<Fetched> all = new ArrayList<>();
-                    group.topics().forEach(topic -> topic.partitions().forEach(each -> all.add(new Fetched(
-                            new SourcePartition(topic.name(), each.partitionIndex()),
-                            each.committedOffset(),
-                            each.metadata(),
-                            each.errorCode()))));
+                    group.topics()
+                            .forEach(topic -> topic.partitions()
+                                    .forEach(each -> all.add(new Fetched(
+                                            new SourcePartition(topic.name(), each.partitionIndex()),
+                                            each.committedOffset(),
+                                            each.metadata(),
+                                            each.errorCode()))));
                     add(reading, group.groupId(), group.errorCode(), all);
                 }));
     }
@@ -168,16 +175,22 @@ public final class SourceGroups {
                 OffsetFetchResponse.class);
         return source.send(broker, request).thenAccept(response -> {
             List<Fetched> all = new ArrayList<>();
-            response.topics().forEach(topic -> topic.partitions().forEach(each -> all.add(new Fetched(
-                    new SourcePartition(topic.name(), each.partitionIndex()),
-                    each.committedOffset(),
-                    each.metadata(),
-                    each.errorCode()))));
+            response.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> all.add(new Fetched(
+                                    new SourcePartition(topic.name(), each.partitionIndex()),
+                                    each.committedOffset(),
+                                    each.metadata(),
+                                    each.errorCode()))));
             add(reading, group, response.errorCode(), all);
         });
     }
 
-    private record Fetched(SourcePartition partition, long offset, @Nullable String metadata, short error) {}
+    private record Fetched(
+            SourcePartition partition,
+            long offset,
+            @Nullable String metadata,
+            short error) {}
 
     private static void add(Reading reading, String group, short groupError, List<Fetched> all) {
         ErrorCode error = ErrorCode.forCode(all.stream()
@@ -187,11 +200,14 @@ public final class SourceGroups {
                 .orElse(groupError));
         List<Offset> offsets = all.stream()
                 .filter(each -> each.offset() >= 0)
-                .map(each -> new Offset(each.partition(), each.offset(), Objects.requireNonNullElse(each.metadata(), "")))
+                .map(each ->
+                        new Offset(each.partition(), each.offset(), Objects.requireNonNullElse(each.metadata(), "")))
                 .toList();
         if (error == ErrorCode.GROUP_AUTHORIZATION_FAILED) {
             reading.failed()
-                    .put(group, "the source denies access. Grant the link's user Describe on the group, or select other groups");
+                    .put(
+                            group,
+                            "the source denies access. Grant the link's user Describe on the group, or select other groups");
         } else if (error != ErrorCode.NONE && error != ErrorCode.GROUP_ID_NOT_FOUND) {
             reading.failed().put(group, "the source cannot return its offsets now: " + error);
         } else if (!offsets.isEmpty()) {

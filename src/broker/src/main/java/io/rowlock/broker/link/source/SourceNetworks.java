@@ -1,7 +1,7 @@
 package io.rowlock.broker.link.source;
 
-import java.util.Map;
 import io.rowlock.net.peer.PeerNetwork;
+import java.util.Map;
 
 /** Creates the networks on which links reach their sources. Thread-safe. */
 @FunctionalInterface

@@ -1,11 +1,11 @@
 package io.rowlock.broker.link.source;
 
 import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.function.Function;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** A partition of the source, which most requests address by the topic's name. */
 public record SourcePartition(String topic, int index) {

@@ -2,8 +2,8 @@ package io.rowlock.broker.link.source;
 
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
-import java.util.function.IntFunction;
 import java.util.Objects;
+import java.util.function.IntFunction;
 
 /**
  * A request to the source, and the versions in which its response is understood.

@@ -1,17 +1,17 @@
 package io.rowlock.broker.link.source;
 
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.MetadataResponse;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.protocol.message.MetadataResponse;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
-import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import org.jspecify.annotations.Nullable;
 
 /** The topics in one Metadata response of the source. Immutable. */
 public final class SourceTopics {
@@ -69,7 +69,8 @@ public final class SourceTopics {
         if (topic == null || error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
             return "the source has deleted the topic, or hides it from the link's user. The copy is kept: fail over to use it, or delete it";
         }
-        boolean comparable = !link.sourceTopicId().equals(NO_ID) && !topic.topicId().equals(NO_ID);
+        boolean comparable =
+                !link.sourceTopicId().equals(NO_ID) && !topic.topicId().equals(NO_ID);
         return comparable && !topic.topicId().equals(link.sourceTopicId())
                 ? "the source has deleted the topic and created another with its name. " + remedy(name)
                 : null;

@@ -1,23 +1,23 @@
 package io.rowlock.broker.link.spi;
 
-import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.ports.Clock;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.time.Duration;
 import io.rowlock.broker.cluster.image.EntryEditor;
-import java.util.concurrent.Executor;
-import io.rowlock.broker.group.GroupCoordinator;
-import io.rowlock.broker.partition.LogStartOffsetManager;
-import java.util.function.LongFunction;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
-import io.rowlock.broker.peer.PeerRequests;
-import io.rowlock.ports.RandomSource;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.group.GroupCoordinator;
+import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Stages;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**

@@ -1,8 +1,8 @@
 package io.rowlock.broker.link.spi;
 
-import java.util.List;
-import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.broker.link.source.SourceNetworks;
+import io.rowlock.net.peer.PeerNetwork;
+import java.util.List;
 
 /**
  * The adapters that links run on.

@@ -1,10 +1,10 @@
 package io.rowlock.broker.link.spi;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Stores the status of links for the SQL views. A report creates no metadata version, and no decision depends on it. Thread-safe and

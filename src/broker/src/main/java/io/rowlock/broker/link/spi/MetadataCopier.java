@@ -1,13 +1,13 @@
 package io.rowlock.broker.link.spi;
 
-import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.source.LinkException;
-import java.util.List;
-import java.util.function.Predicate;
-import java.util.Set;
 import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * Copies one kind of a source's metadata, such as ACLs or schemas. A link's coordinator calls it. Two nodes may act as the coordinator

@@ -111,7 +111,8 @@ final class ConditionalAppend {
     private void appended(AppendOutcome outcome) {
         result.complete(
                 switch (outcome.error()) {
-                    case NONE, NOT_ENOUGH_REPLICAS, RECORD_LIST_TOO_LARGE, INVALID_PRODUCER_EPOCH, POLICY_VIOLATION -> outcome.error();
+                    case NONE, NOT_ENOUGH_REPLICAS, RECORD_LIST_TOO_LARGE, INVALID_PRODUCER_EPOCH, POLICY_VIOLATION ->
+                        outcome.error();
                     // Other errors can occur after the write.
                     default -> ErrorCode.REQUEST_TIMED_OUT;
                 });

@@ -61,7 +61,9 @@ public final class AclRules {
             return tooMany(stored.size());
         }
         entries.update(
-                AclSet.STORED, acls.stream().distinct().collect(Collectors.toMap(Acl::key, acl -> List.of())), Set.of());
+                AclSet.STORED,
+                acls.stream().distinct().collect(Collectors.toMap(Acl::key, acl -> List.of())),
+                Set.of());
         return Result.changed(List.copyOf(added));
     }
 

@@ -1,14 +1,14 @@
 package io.rowlock.broker.security.acl;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
 import io.rowlock.broker.cluster.image.EntryEditor;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The ACLs that one link has copied. Each stored ACL lists the links that copied it, and is removed with the last of them. An ACL

@@ -3,62 +3,62 @@ package io.rowlock.broker.link.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
+import io.rowlock.broker.link.source.SourceCluster;
+import io.rowlock.broker.link.spi.MetadataCopier.Scope;
 import io.rowlock.broker.security.acl.Acl;
-import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.broker.security.acl.AclRules;
 import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.CopiedAcls;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.PatternType;
+import io.rowlock.protocol.acl.Permission;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.link.LinkSettingNames;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.ApiVersionsResponse;
+import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
+import io.rowlock.protocol.message.DescribeAclsResponse;
+import io.rowlock.protocol.message.DescribeAclsResponse.AclDescription;
+import io.rowlock.protocol.message.DescribeAclsResponse.DescribeAclsResource;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntityData;
+import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntryData;
+import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse;
+import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
+import io.rowlock.protocol.message.ListGroupsResponse;
+import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.MetadataResponse;
+import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
-import io.rowlock.broker.cluster.security.AuthorizationMode;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import io.rowlock.broker.security.acl.CopiedAcls;
-import io.rowlock.protocol.message.DescribeAclsResponse;
-import io.rowlock.protocol.message.DescribeClientQuotasResponse;
-import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse;
-import java.time.Duration;
-import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.protocol.ErrorCode;
-import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.cluster.link.LinkDefinition;
-import io.rowlock.protocol.link.LinkSettingNames;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import java.util.List;
-import io.rowlock.protocol.message.ListGroupsResponse;
-import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataDelta;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.protocol.message.MetadataResponse;
-import io.rowlock.protocol.acl.PatternType;
-import io.rowlock.net.peer.PeerConnection;
-import io.rowlock.protocol.acl.Permission;
-import io.rowlock.protocol.acl.ResourceType;
-import java.util.Set;
-import io.rowlock.broker.link.source.SourceCluster;
 import java.util.stream.Stream;
-import io.rowlock.ports.SystemClock;
-import io.rowlock.ports.SystemRandom;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import java.util.UUID;
-import io.rowlock.testkit.wait.Wait;
-import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
-import io.rowlock.broker.link.spi.MetadataCopier.Scope;
-import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
-import io.rowlock.protocol.message.ApiVersionsResponse.ApiVersion;
-import io.rowlock.protocol.message.DescribeAclsResponse.AclDescription;
-import io.rowlock.protocol.message.DescribeAclsResponse.DescribeAclsResource;
-import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntityData;
-import io.rowlock.protocol.message.DescribeClientQuotasResponse.EntryData;
-import io.rowlock.protocol.message.DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult;
-import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
-import io.rowlock.protocol.message.MetadataResponse.MetadataResponseBroker;
 
 class AclCopierTest {
 
@@ -74,7 +74,8 @@ class AclCopierTest {
     @BeforeEach
     void enableAcls() {
         update(entries -> {
-            entries.update(FeatureLevels.FINALIZED, Map.of(List.of(Feature.SECURITY.featureName()), List.of("1")), Set.of());
+            entries.update(
+                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.SECURITY.featureName()), List.of("1")), Set.of());
             AuthorizationMode.declare(entries, 1, true);
         });
     }
@@ -104,9 +105,12 @@ class AclCopierTest {
         copy(link);
 
         assertThat(stored()).containsExactlyInAnyOrderElementsOf(copied);
-        assertThat(findings).noneMatch(LinkFinding::blocking).extracting(LinkFinding::subject)
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                        reported.stream().map(acl -> "ACL " + acl), Stream.of("users", "quotas")).toList());
+        assertThat(findings)
+                .noneMatch(LinkFinding::blocking)
+                .extracting(LinkFinding::subject)
+                .containsExactlyInAnyOrderElementsOf(
+                        Stream.concat(reported.stream().map(acl -> "ACL " + acl), Stream.of("users", "quotas"))
+                                .toList());
         assertThat(findings.toString()).contains("create: alice", "user bob");
     }
 
@@ -159,7 +163,9 @@ class AclCopierTest {
         sourceHas(READ, DENY);
         described.resources().get(1).acls().get(0).setOperation((byte) 99);
         assertThatThrownBy(() -> copy(link)).hasMessageContaining("DENY operation 99");
-        assertThat(Wait.result(copier.check(scope(link)))).filteredOn(LinkFinding::blocking).hasSize(1);
+        assertThat(Wait.result(copier.check(scope(link))))
+                .filteredOn(LinkFinding::blocking)
+                .hasSize(1);
         assertThat(stored()).isEmpty();
     }
 
@@ -242,7 +248,8 @@ class AclCopierTest {
 
     private MetadataImage image() {
         MetadataImage stored = MetadataImage.EMPTY.apply(Wait.result(store.changesSince(0)));
-        return stored.apply(new MetadataDelta(stored.version(), false, stored.clusterId(), List.of(), localTopics, Set.of()));
+        return stored.apply(
+                new MetadataDelta(stored.version(), false, stored.clusterId(), List.of(), localTopics, Set.of()));
     }
 
     private List<Acl> stored() {
@@ -254,8 +261,8 @@ class AclCopierTest {
     }
 
     private Scope scope(LinkDefinition definition) {
-        SourceCluster source =
-                new SourceCluster((host, port, limit) -> CompletableFuture.completedFuture(new Source()), "source:1", null);
+        SourceCluster source = new SourceCluster(
+                (host, port, limit) -> CompletableFuture.completedFuture(new Source()), "source:1", null);
         return new Scope(definition, source, "orders"::equals, Set.of("orders"), "billing"::equals);
     }
 
@@ -265,17 +272,32 @@ class AclCopierTest {
         public CompletionStage<ApiMessage> send(ApiKey api, short version, ApiMessage request, Duration limit) {
             return CompletableFuture.completedFuture(
                     switch (api) {
-                        case API_VERSIONS -> new ApiVersionsResponse().setApiKeys(Stream.of(ApiKey.values())
-                                .map(each -> new ApiVersion().setApiKey(each.id()).setMaxVersion(Short.MAX_VALUE))
-                                .toList());
-                        case METADATA -> new MetadataResponse()
-                                .setBrokers(List.of(new MetadataResponseBroker().setHost("source").setPort(1)));
-                        case LIST_GROUPS -> new ListGroupsResponse().setGroups(
-                                List.of(new ListedGroup().setGroupId("billing"), new ListedGroup().setGroupId("auditing")));
-                        case DESCRIBE_USER_SCRAM_CREDENTIALS -> new DescribeUserScramCredentialsResponse()
-                                .setResults(List.of(new DescribeUserScramCredentialsResult().setUser("alice")));
-                        case DESCRIBE_CLIENT_QUOTAS -> new DescribeClientQuotasResponse().setEntries(List.of(
-                                new EntryData().setEntity(List.of(new EntityData().setEntityType("user").setEntityName("bob")))));
+                        case API_VERSIONS ->
+                            new ApiVersionsResponse()
+                                    .setApiKeys(Stream.of(ApiKey.values())
+                                            .map(each -> new ApiVersion()
+                                                    .setApiKey(each.id())
+                                                    .setMaxVersion(Short.MAX_VALUE))
+                                            .toList());
+                        case METADATA ->
+                            new MetadataResponse()
+                                    .setBrokers(List.of(new MetadataResponseBroker()
+                                            .setHost("source")
+                                            .setPort(1)));
+                        case LIST_GROUPS ->
+                            new ListGroupsResponse()
+                                    .setGroups(List.of(
+                                            new ListedGroup().setGroupId("billing"),
+                                            new ListedGroup().setGroupId("auditing")));
+                        case DESCRIBE_USER_SCRAM_CREDENTIALS ->
+                            new DescribeUserScramCredentialsResponse()
+                                    .setResults(List.of(new DescribeUserScramCredentialsResult().setUser("alice")));
+                        case DESCRIBE_CLIENT_QUOTAS ->
+                            new DescribeClientQuotasResponse()
+                                    .setEntries(List.of(new EntryData()
+                                            .setEntity(List.of(new EntityData()
+                                                    .setEntityType("user")
+                                                    .setEntityName("bob")))));
                         default -> described;
                     });
         }

@@ -1,20 +1,20 @@
 package io.rowlock.client.internal.network;
 
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.net.peer.PeerConnection;
-import io.rowlock.net.peer.PeerNetwork;
-import io.rowlock.net.peer.PeerUnreachableException;
 import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.security.Mechanism;
 import io.rowlock.client.internal.security.SaslSession;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.net.peer.PeerUnreachableException;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Opens connections that log in before their first request. Their failures name a mismatch of security protocols. Thread-safe. */
 public final class LoggedInNetwork implements PeerNetwork {

@@ -30,8 +30,9 @@ public final class Options {
         Options options = new Options(values, false);
         for (String name : values.keySet()) {
             if (name.endsWith(".location") && options.text(name).isPresent()) {
-                throw new IllegalArgumentException(name + " names a file, which a node does not read. Give the PEM text in"
-                        + " ssl.truststore.certificates, or in ssl.keystore.certificate.chain and ssl.keystore.key");
+                throw new IllegalArgumentException(
+                        name + " names a file, which a node does not read. Give the PEM text in"
+                                + " ssl.truststore.certificates, or in ssl.keystore.certificate.chain and ssl.keystore.key");
             }
         }
         return options;

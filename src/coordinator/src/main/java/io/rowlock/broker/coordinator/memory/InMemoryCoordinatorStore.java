@@ -285,7 +285,9 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
             List<OffsetCopy.Outcome> outcomes = new ArrayList<>();
             for (OffsetCopy copy : copies) {
                 outcomes.add(
-                        lost.contains(CoordinatorSlots.of(copy.groupId(), lost)) ? OffsetCopy.Outcome.STALE : copy(copy));
+                        lost.contains(CoordinatorSlots.of(copy.groupId(), lost))
+                                ? OffsetCopy.Outcome.STALE
+                                : copy(copy));
             }
             return new OffsetCopy.Result(lost, outcomes);
         });

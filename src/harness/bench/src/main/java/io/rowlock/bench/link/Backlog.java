@@ -1,16 +1,16 @@
 package io.rowlock.bench.link;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.CompletionException;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import java.util.Map;
-import io.rowlock.testkit.wait.Wait;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.client.StockProducer;
 import io.rowlock.bench.measure.ProcessMemory;
+import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -31,7 +31,9 @@ record Backlog(String topic, int partitions, int records) {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", source.bootstrap()));
                 StockProducer producer = new StockProducer(source.bootstrap(), topic)) {
             // Kafka responds before it leads the new partitions, and would reject the first batches.
-            Wait.await(topic + " has leaders").ignoreException(CompletionException.class).until(() -> ends(admin) == 0);
+            Wait.await(topic + " has leaders")
+                    .ignoreException(CompletionException.class)
+                    .until(() -> ends(admin) == 0);
             producer.send(records, RECORD_BYTES);
         }
     }
@@ -48,8 +50,10 @@ record Backlog(String topic, int partitions, int records) {
                     .ignoreException(CompletionException.class)
                     .until(() -> {
                         long now = System.nanoTime();
-                        peak.accumulateAndGet((long) ProcessMemory.resident(target.server().pid()), Math::max);
-                        boolean exists = Wait.result(admin.listTopics().names().toCompletionStage()).contains(topic);
+                        peak.accumulateAndGet(
+                                (long) ProcessMemory.resident(target.server().pid()), Math::max);
+                        boolean exists = Wait.result(admin.listTopics().names().toCompletionStage())
+                                .contains(topic);
                         long copied = exists ? ends(admin) : 0;
                         if (copied == 0) {
                             begin.set(now);
@@ -58,7 +62,8 @@ record Backlog(String topic, int partitions, int records) {
                     });
             double seconds = (System.nanoTime() - begin.get()) / 1e9;
             double bytes = (double) records * RECORD_BYTES;
-            return new Copy(bytes / 1e6 / seconds, (cpuSeconds.getAsDouble() - cpuBefore) / (bytes / 1e9), (double) peak.get());
+            return new Copy(
+                    bytes / 1e6 / seconds, (cpuSeconds.getAsDouble() - cpuBefore) / (bytes / 1e9), (double) peak.get());
         }
     }
 

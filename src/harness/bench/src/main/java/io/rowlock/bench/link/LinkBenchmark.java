@@ -1,22 +1,22 @@
 package io.rowlock.bench.link;
 
-import java.util.function.Function;
-import java.io.IOException;
-import io.rowlock.protocol.link.LinkOperation;
-import java.util.List;
-import java.util.Map;
-import io.rowlock.testkit.docs.MarkdownTable;
-import java.nio.file.Path;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.cli.NumberOptions;
 import io.rowlock.bench.link.Backlog.Copy;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.bench.measure.CpuUsage;
 import io.rowlock.bench.report.Spread;
+import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.project.ProjectLayout;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 
 /** Copies one Kafka backlog with a link and with MirrorMaker 2, and times a promotion. */
 public final class LinkBenchmark {
@@ -47,7 +47,8 @@ public final class LinkBenchmark {
     }
 
     public static void run(String... arguments) throws IOException {
-        double megabytes = NumberOptions.parse(Map.of("--megabytes", 1_000.0), arguments).number("--megabytes");
+        double megabytes =
+                NumberOptions.parse(Map.of("--megabytes", 1_000.0), arguments).number("--megabytes");
         try (BenchTarget source = BenchTarget.kafka("link-source")) {
             new LinkBenchmark(source, megabytes).measure();
         }
@@ -61,7 +62,11 @@ public final class LinkBenchmark {
         MarkdownTable table = new MarkdownTable("measure", "link", "MirrorMaker 2", "ratio");
         compare(table, "throughput, MB/s", link.large().megabytesPerSecond(), mirror.megabytesPerSecond());
         compare(table, "CPU, s per GB", link.large().cpuSecondsPerGb(), mirror.cpuSecondsPerGb());
-        table.row("promotion of " + PROMOTED_PARTITIONS + " partitions, s", Spread.number(link.promotionSeconds()), "", "");
+        table.row(
+                "promotion of " + PROMOTED_PARTITIONS + " partitions, s",
+                Spread.number(link.promotionSeconds()),
+                "",
+                "");
         memory(table, small, link.small());
         memory(table, large, link.large());
         System.out.print(table);

@@ -1,19 +1,19 @@
 package io.rowlock.bench.link;
 
-import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.net.peer.PeerConnection;
+import io.rowlock.net.peer.TcpPeerNetwork;
+import io.rowlock.ports.SystemClock;
 import io.rowlock.protocol.ApiKey;
-import java.time.Duration;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.link.LinkSettingNames;
-import java.util.List;
-import io.rowlock.net.peer.TcpPeerNetwork;
-import io.rowlock.testkit.wait.Wait;
-import io.rowlock.net.peer.PeerConnection;
-import io.rowlock.ports.SystemClock;
+import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
+import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
 
 /** Sends a node the requests of {@code rowlock link}, so that the start of that command's JVM is not measured. */
 final class LinkRequests implements AutoCloseable {

@@ -1,21 +1,21 @@
 package io.rowlock.bench.link;
 
-import java.util.concurrent.CompletionException;
-import java.time.Duration;
-import io.rowlock.testkit.port.FreePorts;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.testkit.wait.Wait;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.RunningCommand;
+import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
 
 /** A Connect worker that runs MirrorMaker 2's source connector. It copies no group offsets, which spares it some work. */
 final class MirrorMaker implements AutoCloseable {

@@ -50,8 +50,8 @@ final class ClusterAlerts {
                         "outbox-failing",
                         "outbox-delayed",
                         "outbox-parked",
-"link-problems",
-"link-delayed"
+                        "link-problems",
+                        "link-delayed"
                     })
             String kind,
 

@@ -137,15 +137,16 @@ public final class LinkRoutes {
     }
 
     private static void registerProgress(OperationGroup api) {
-        Sorting<LinkTopic> topics = new Sorting<LinkTopic>()
-                .by("lagRecords", LinkTopic::lagRecords)
-                .by("lagMs", LinkTopic::lagMs);
+        Sorting<LinkTopic> topics =
+                new Sorting<LinkTopic>().by("lagRecords", LinkTopic::lagRecords).by("lagMs", LinkTopic::lagMs);
         api.get("/links/{link}/topics", "listLinkTopics", "List a link's topics, with their lag")
                 .description(TO_READ)
                 .parameters(Parameters.FILTERED)
                 .parameters(topics.parameters())
                 .returnsPage(
-                        LinkTopic.class, "by name", call -> page(call, topics, topics(call).map(LinkRoutes::topic)));
+                        LinkTopic.class,
+                        "by name",
+                        call -> page(call, topics, topics(call).map(LinkRoutes::topic)));
         Sorting<LinkPartition> partitions = new Sorting<LinkPartition>()
                 .by("lagRecords", LinkPartition::lagRecords)
                 .by("lagMs", LinkPartition::lagMs);

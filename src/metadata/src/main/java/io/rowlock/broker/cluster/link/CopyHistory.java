@@ -1,15 +1,15 @@
 package io.rowlock.broker.cluster.link;
 
+import io.rowlock.broker.cluster.image.EntryKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import io.rowlock.broker.cluster.image.EntryKind;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a new leader of a linked partition must know before it continues the copy. The log has this cluster's leader epochs, so it
@@ -48,7 +48,8 @@ public record CopyHistory(long tombstonesKeptUntil, List<SourceEpoch> epochs) {
         }
 
         private static SourceEpoch decode(String text) {
-            long[] fields = Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
+            long[] fields =
+                    Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
             return new SourceEpoch((int) fields[0], fields[1], (int) fields[2], fields[3], fields[4]);
         }
     }
@@ -73,7 +74,8 @@ public record CopyHistory(long tombstonesKeptUntil, List<SourceEpoch> epochs) {
         List<SourceEpoch> merged = new ArrayList<>(epochs);
         for (SourceEpoch added : news.epochs) {
             if (merged.stream()
-                    .noneMatch(each -> each.leaderEpoch() == added.leaderEpoch() && each.sequence() >= added.sequence())) {
+                    .noneMatch(
+                            each -> each.leaderEpoch() == added.leaderEpoch() && each.sequence() >= added.sequence())) {
                 merged.add(added);
             }
         }
@@ -83,7 +85,9 @@ public record CopyHistory(long tombstonesKeptUntil, List<SourceEpoch> epochs) {
     }
 
     public List<String> encode() {
-        return Stream.concat(Stream.of(Long.toString(tombstonesKeptUntil)), epochs.stream().map(SourceEpoch::encode))
+        return Stream.concat(
+                        Stream.of(Long.toString(tombstonesKeptUntil)),
+                        epochs.stream().map(SourceEpoch::encode))
                 .toList();
     }
 

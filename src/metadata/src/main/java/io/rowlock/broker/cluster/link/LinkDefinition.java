@@ -1,14 +1,14 @@
 package io.rowlock.broker.cluster.link;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

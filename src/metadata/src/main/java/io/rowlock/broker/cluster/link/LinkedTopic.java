@@ -1,16 +1,16 @@
 package io.rowlock.broker.cluster.link;
 
 import io.rowlock.broker.config.TopicConfigs;
-import java.util.Set;
 import java.util.Arrays;
-import java.util.stream.Collectors;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a topic that a link copies, or has copied. It is stored among the topic's configs, where clients can neither see nor

@@ -1,12 +1,12 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.cluster.security.RestoredRights;
