@@ -3,6 +3,7 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Objects;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.storage.Durability;
@@ -67,10 +68,7 @@ class LinkedTopicAdminTest {
     @Test
     void clientsNeitherSeeNorChangeTheLinkState() throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
-        assertThat(admin.describeConfigs(List.of(resource))
-                        .all()
-                        .get()
-                        .get(resource)
+        assertThat(Objects.requireNonNull(admin.describeConfigs(List.of(resource)).all().get().get(resource))
                         .entries())
                 .extracting(ConfigEntry::name)
                 .contains("retention.ms")
