@@ -573,6 +573,119 @@ paths:
       responses:
         '204': {description: The row is deleted.}
         default: {$ref: '#/components/responses/Problem'}
+  /links:
+    get:
+      operationId: listLinks
+      tags: [Links]
+      summary: List the links that copy topics from other clusters
+      description: Needs Describe on the cluster.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LinkPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /links/{link}:
+    parameters:
+    - {$ref: '#/components/parameters/link'}
+    get:
+      operationId: getLink
+      tags: [Links]
+      summary: Show a link's lag and settings
+      description: Needs Describe on the cluster.
+      responses:
+        '200':
+          description: The link.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Link'}
+        default: {$ref: '#/components/responses/Problem'}
+  /links/{link}/problems:
+    parameters:
+    - {$ref: '#/components/parameters/link'}
+    get:
+      operationId: listLinkProblems
+      tags: [Links]
+      summary: List what has stopped or failed, with what to do
+      description: Needs Describe on the cluster.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, in no particular order.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LinkProblemPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /links/{link}/topics:
+    parameters:
+    - {$ref: '#/components/parameters/link'}
+    get:
+      operationId: listLinkTopics
+      tags: [Links]
+      summary: List a link's topics, with their lag
+      description: Needs Describe on the cluster.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/filter'}
+      - {$ref: '#/components/parameters/sort'}
+      - {$ref: '#/components/parameters/descending'}
+      responses:
+        '200':
+          description: A page, by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LinkTopicPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /links/{link}/partitions:
+    parameters:
+    - {$ref: '#/components/parameters/link'}
+    get:
+      operationId: listLinkPartitions
+      tags: [Links]
+      summary: List a link's partitions, with their offsets
+      description: Needs Describe on the cluster. The filter applies to the topic's name.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/filter'}
+      - {$ref: '#/components/parameters/sort'}
+      - {$ref: '#/components/parameters/descending'}
+      responses:
+        '200':
+          description: A page, by topic and partition.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/LinkPartitionPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /links/{link}/pause:
+    parameters:
+    - {$ref: '#/components/parameters/link'}
+    post:
+      operationId: pauseLink
+      tags: [Links]
+      summary: Stop copying until the link is resumed
+      description: Needs Alter on the cluster. The link's topics stay read-only.
+      responses:
+        '204': {description: The link is paused.}
+        default: {$ref: '#/components/responses/Problem'}
+  /links/{link}/resume:
+    parameters:
+    - {$ref: '#/components/parameters/link'}
+    post:
+      operationId: resumeLink
+      tags: [Links]
+      summary: Continue copying
+      description: Needs Alter on the cluster.
+      responses:
+        '204': {description: The link is running.}
+        default: {$ref: '#/components/responses/Problem'}
   /users:
     get:
       operationId: listUsers
@@ -926,6 +1039,11 @@ components:
       in: query
       description: The most items to return.
       schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
+    link:
+      name: link
+      in: path
+      required: true
+      schema: {type: string, minLength: 1, maxLength: 1000}
     node:
       name: node
       in: path
@@ -972,6 +1090,13 @@ components:
       in: query
       description: The number of items to skip.
       schema: {type: integer, minimum: 0, default: 0}
+    sort:
+      name: sort
+      in: query
+      description: Sorts the whole list by this field. Null values come last.
+      schema:
+        type: string
+        enum: [lagRecords, lagMs]
     timeLag:
       name: timeLag
       in: query
@@ -1039,7 +1164,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, disk-full, super-users-only, offline-partitions, under-min-isr, under-replicated-partitions, long-transaction, outbox-failing, outbox-delayed, outbox-parked]
+          enum: [node-down, node-unreachable, lease-lost, disk-full, super-users-only, offline-partitions, under-min-isr, under-replicated-partitions, long-transaction, outbox-failing, outbox-delayed, outbox-parked, link-problems, link-delayed]
         message: {type: string}
         node:
           type: [integer, 'null']
@@ -1207,6 +1332,104 @@ components:
         name: {type: string}
         value: {$ref: '#/components/schemas/Bytes'}
     Int64: {description: A 64-bit integer in decimal., type: string, pattern: '^-?[0-9]+$'}
+    Link:
+      type: object
+      required: [name, state, source, sourceClusterId, lagRecords, lagMs, topics, problems, groups, groupsReadAtMs, settings]
+      properties:
+        name: {type: string}
+        state:
+          type: string
+          enum: [running, paused, promoted, failed-over]
+        source:
+          description: The addresses of the source cluster.
+          type: [string, 'null']
+        sourceClusterId: {type: string}
+        lagRecords: {description: The sum over the partitions that are being copied., type: integer}
+        lagMs: {description: The maximum over the partitions that are being copied., type: integer}
+        topics: {type: integer}
+        problems: {type: integer}
+        groups: {description: The groups whose offsets were copied last., type: integer}
+        groupsReadAtMs:
+          description: When those offsets were read from the source.
+          type: [integer, 'null']
+        settings:
+          type: array
+          items: {$ref: '#/components/schemas/LinkSetting'}
+    LinkPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/Link'}
+        total: {type: integer}
+    LinkPartition:
+      type: object
+      required: [topic, partition, copiedEnd, sourceEnd, sourceEndAtMs, lagRecords, lagMs, boundary, problem]
+      properties:
+        topic: {type: string}
+        partition: {type: integer}
+        copiedEnd: {description: The offset below which the copy is committed., $ref: '#/components/schemas/NullableInt64'}
+        sourceEnd: {description: The last known high watermark of the source., $ref: '#/components/schemas/NullableInt64'}
+        sourceEndAtMs:
+          description: When sourceEnd was read.
+          type: [integer, 'null']
+        lagRecords: {description: 'After a failover, the offsets that are known to be lost.', type: integer}
+        lagMs: {description: The time since the partition last had everything that the source had., type: integer}
+        boundary: {description: The offset of the control batch that ended the copy., $ref: '#/components/schemas/NullableInt64'}
+        problem:
+          description: Why the partition is not being copied.
+          type: [string, 'null']
+    LinkPartitionPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/LinkPartition'}
+        total: {type: integer}
+    LinkProblem:
+      type: object
+      required: [subject, message]
+      properties:
+        subject: {description: Such as "source" or "partition orders-0"., type: string}
+        message: {description: 'The cause, and what to do.', type: string}
+    LinkProblemPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/LinkProblem'}
+        total: {type: integer}
+    LinkSetting:
+      type: object
+      required: [name, value]
+      properties:
+        name: {type: string}
+        value:
+          description: Null for a credential.
+          type: [string, 'null']
+    LinkTopic:
+      type: object
+      required: [name, state, partitions, stoppedPartitions, lagRecords, lagMs]
+      properties:
+        name: {type: string}
+        state:
+          type: string
+          enum: [copying, promoting, failing-over, promoted, failed-over]
+        partitions: {type: integer}
+        stoppedPartitions: {description: The partitions that have a problem., type: integer}
+        lagRecords: {description: 'After a failover, the offsets that are known to be lost.', type: integer}
+        lagMs: {type: integer}
+    LinkTopicPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/LinkTopic'}
+        total: {type: integer}
     Login:
       type: object
       required: [username, password]
