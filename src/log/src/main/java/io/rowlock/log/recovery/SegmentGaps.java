@@ -30,10 +30,15 @@ public final class SegmentGaps {
         }
     }
 
+    /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. */
+    static boolean isIntended(long end, long nextBase) {
+        return nextBase - end > Integer.MAX_VALUE;
+    }
+
     private static void requireEnd(Disk disk, Path directory, long base, long nextBase, DiskFile file)
             throws IOException {
         int size = (int) file.size();
-        if (size == 0) {
+        if (size == 0 && !isIntended(base, nextBase)) {
             throw gap(directory, base, size, base, nextBase);
         }
         int from;
@@ -45,7 +50,7 @@ public final class SegmentGaps {
         while (scanner.next()) {
             if (scanner.nextPosition() == size && scanner.batch().nextOffset() < nextBase) {
                 RecordBatch last = scanner.load();
-                if (last.baseOffset() >= base && last.hasValidCrc()) {
+                if (last.baseOffset() >= base && last.hasValidCrc() && !isIntended(last.nextOffset(), nextBase)) {
                     throw gap(directory, base, size, last.nextOffset(), nextBase);
                 }
             }

@@ -15,6 +15,7 @@ import io.rowlock.log.SyncRequest;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.SimClock;
@@ -91,6 +92,21 @@ class FollowerOfCompactedLeaderTest {
             log.truncateFullyAndStartAt(0);
             log.close(true);
         }
+    }
+
+    @Test
+    void aHoleThatIsTooWideForOneSegmentIsNoDamage() throws IOException {
+        long far = 3L * Integer.MAX_VALUE;
+        PartitionLog log = open(0);
+        log.appendAsFollower(at(far));
+        log.appendAsFollower(at(2 * far));
+        log.close(true);
+        disk.deleteIfExists(DIRECTORY.resolve(LogFiles.EPOCHS));
+
+        PartitionLog again = open(2 * far + 1);
+
+        SegmentGaps.requireNone(disk, DIRECTORY, again.view());
+        assertThat(firstOffset(again, far + 1)).isEqualTo(2 * far);
     }
 
     @Test
