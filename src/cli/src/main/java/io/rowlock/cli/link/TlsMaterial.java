@@ -135,7 +135,7 @@ final class TlsMaterial {
         return BLOCK.matcher(text)
                 .results()
                 .filter(block -> block.group(1).equals(type))
-                .map(block -> pem(type, block.group(2).replaceAll("[\\s\\h]", "")))
+                .map(block -> pem(type, block.group(2).replaceAll("\\P{Graph}", "")))
                 .collect(Collectors.joining());
     }
 
