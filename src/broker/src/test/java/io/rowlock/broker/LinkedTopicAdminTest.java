@@ -3,16 +3,19 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Objects;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.AddPartitionsToTxnRequest;
+import io.rowlock.protocol.message.AddPartitionsToTxnResponse;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -42,7 +45,7 @@ class LinkedTopicAdminTest {
     @BeforeEach
     void start(@TempDir Path data) throws IOException {
         cluster = new ClusterInProcess(data, 1, Durability.ASYNC, Map.of());
-        topic = cluster.create(1, List.of(1), LINK.addTo(Map.of("retention.ms", "1000")));
+        topic = cluster.create(1, List.of(1), LINK.addTo(Map.of("flush.ms", "1000")));
         admin = Admin.create(Map.of("bootstrap.servers", cluster.node(1).bootstrap()));
     }
 
@@ -53,7 +56,14 @@ class LinkedTopicAdminTest {
     }
 
     @Test
-    void onlyTheSourceAddsPartitionsAndDeletesRecords() {
+    void onlyTheSourceChangesSettingsAddsPartitionsAndDeletesRecords() {
+        AlterConfigOp compact =
+                new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+        assertThatThrownBy(() -> admin.incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), List.of(compact)))
+                        .all()
+                        .get())
+                .hasCauseInstanceOf(PolicyViolationException.class);
         assertThatThrownBy(() -> admin.createPartitions(Map.of(topic.name(), NewPartitions.increaseTo(2)))
                         .all()
                         .get())
@@ -66,9 +76,31 @@ class LinkedTopicAdminTest {
     }
 
     @Test
+    void aTransactionCannotAddALinkedPartition() throws IOException {
+        AddPartitionsToTxnRequest request = new AddPartitionsToTxnRequest()
+                .setV3AndBelowTransactionalId("id")
+                .setV3AndBelowTopics(List.of(new AddPartitionsToTxnRequest.AddPartitionsToTxnTopic()
+                        .setName(topic.name())
+                        .setPartitions(List.of(0))));
+        try (BrokerClient client = new BrokerClient(cluster.node(1))) {
+            AddPartitionsToTxnResponse response =
+                    (AddPartitionsToTxnResponse) client.ask(ApiKey.ADD_PARTITIONS_TO_TXN, 3, request);
+            assertThat(response.resultsByTopicV3AndBelow()
+                            .get(0)
+                            .resultsByPartition()
+                            .get(0)
+                            .partitionErrorCode())
+                    .isEqualTo(ErrorCode.POLICY_VIOLATION.code());
+        }
+    }
+
+    @Test
     void clientsNeitherSeeNorChangeTheLinkState() throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
-        assertThat(Objects.requireNonNull(admin.describeConfigs(List.of(resource)).all().get().get(resource))
+        assertThat(Objects.requireNonNull(admin.describeConfigs(List.of(resource))
+                                .all()
+                                .get()
+                                .get(resource))
                         .entries())
                 .extracting(ConfigEntry::name)
                 .contains("retention.ms")

@@ -53,8 +53,9 @@ class LinkScenariosTest {
     void aTransactionOfTheSourceStaysOpenUntilTheSourceEndsIt() {
         start();
         first().write(2, PRODUCER, true);
-        advance(60);
+        advance(100);
 
+        assertThat(problems()).singleElement().asString().contains("groups", "topic-0 since offset 0");
         assertThat(leader().endOffset()).isEqualTo(2);
         assertThat(leader().lastStableOffset()).isZero();
         assertThat(alter(LinkOperation.PROMOTE).waitingFor())
@@ -114,7 +115,6 @@ class LinkScenariosTest {
         source.isOld = withoutTopicIds;
         source.createTopic("other", 1, 0);
         start();
-        first().elect(2);
         first().write(2, -1, false);
         advance(2);
 

@@ -49,7 +49,7 @@ class LinkSimulationTest {
             the source's epochs are not compared; link.copy.PartitionCopy;    result.epoch() == lastSourceEpoch && result.offset() >= end; true
             only the last batch is compared;      link.copy.PartitionCopy;    last.sourceEpoch() >= 0;                      false
             offsets do not wait for records;      link.control.OffsetBarrier; return end == null;                           return true || end == null
-            a promotion skips the last offsets;   link.control.Promotion;     sync.run(true).thenCompose(this::afterLastPass); start(copying()).thenApply(done -> new Result(behind, List.of()))
+            a promotion skips the last offsets;   link.control.Promotion;     ? lastPass();                                 ? start(copying()).thenApply(done -> new Result(behind, List.of()))
             producers may write to a copy;        partition.LinkedLog;        append.origin() != AppendOrigin.LINK;         false
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {

@@ -16,6 +16,7 @@ import io.rowlock.registry.rules.Export;
 import io.rowlock.registry.rules.ImportPlan;
 import io.rowlock.registry.rules.ImportPlan.Obstacle;
 import io.rowlock.registry.rules.RegistryException;
+import io.rowlock.registry.store.SchemaEntry;
 import io.rowlock.registry.store.SettingsEntry;
 import io.rowlock.registry.store.StoreUnavailableException;
 import java.util.ArrayList;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 public final class SchemaCopier implements MetadataCopier {
 
     private static final int FINDINGS_MAX = 100;
+
+    /** More than a source registers between two imports. */
+    private static final int IDS_SKIPPED_AT_FAILOVER = 10_000;
 
     private static final String CONFLICT_ADVICE =
             " This registry has a conflicting schema. Remove " + LinkSettingNames.REGISTRY_URL
@@ -134,6 +138,22 @@ public final class SchemaCopier implements MetadataCopier {
         return source(scope)
                 .read()
                 .thenCompose(content -> copy(scope, content))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
+    }
+
+    /** Copied records may have ids that were not imported yet. A local schema with such an id would decode them wrongly. */
+    @Override
+    public CompletionStage<Void> beforeFailover(LinkDefinition link) {
+        if (!imports(link)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return registry.writeImported(stored -> stored.lastId() > Integer.MAX_VALUE - 2 * IDS_SKIPPED_AT_FAILOVER
+                        ? new Decision<>(false, List.of())
+                        : new Decision<>(
+                                true,
+                                List.of(new SchemaEntry(
+                                        stored.lastId() + IDS_SKIPPED_AT_FAILOVER, "skipped", null, null, 0))))
+                .<Void>thenApply(skipped -> null)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
     }
 

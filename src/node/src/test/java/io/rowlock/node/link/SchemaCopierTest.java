@@ -90,6 +90,19 @@ class SchemaCopierTest {
     }
 
     @Test
+    void aFailoverSkipsTheIdsThatMayNotHaveArrived() {
+        register("old", record("Old", "int"));
+        copy();
+
+        Wait.result(copier.beforeFailover(scope().link()));
+        save(Mode.FAILED_OVER);
+
+        assertThat(target.send("POST", "/subjects/new/versions", record("New", "int")))
+                .contains("10002");
+        assertThat(target.get("/schemas/ids/10001")).startsWith("404");
+    }
+
+    @Test
     void anUnchangedRegistryCostsFewRequestsAndNoWrite() {
         // These subjects need several transactions, and several pages of the list.
         List<Export.Version> versions = IntStream.rangeClosed(1, 210)

@@ -52,6 +52,11 @@ final class ConfigEdits {
             }
             try {
                 next.replaceAll(TopicConfigs::accept);
+                if (LinkedTopic.changesCopiedSettings(current, next)) {
+                    return new Reject(
+                            ErrorCode.POLICY_VIOLATION,
+                            "A link copies this topic and its settings. Change them in its source.");
+                }
                 TopicSettings.checkConsistency(next, staticSettings.withUsable(overrides, self, unusable -> {}));
                 return new Replace(LinkedTopic.withSettings(
                         current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));

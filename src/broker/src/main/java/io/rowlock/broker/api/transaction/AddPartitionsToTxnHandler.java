@@ -6,6 +6,7 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.security.acl.Access;
 import io.rowlock.broker.transaction.TransactionCommands;
 import io.rowlock.broker.transaction.state.TransactionCommand;
@@ -76,6 +77,12 @@ record AddPartitionsToTxnHandler(TransactionCommands transactions, Supplier<Meta
             ErrorCode denial =
                     authorized ? checkTopic(access, requested.name()) : ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED;
             TopicInfo topic = denial == ErrorCode.NONE ? now.topic(requested.name()) : null;
+            LinkedTopic link = topic == null ? null : LinkedTopic.of(topic.configs());
+            if (link != null && link.state() == LinkedTopic.State.COPYING) {
+                // The transaction could not write its commit marker there.
+                denial = ErrorCode.POLICY_VIOLATION;
+                topic = null;
+            }
             List<AddPartitionsToTxnPartitionResult> partitions = new ArrayList<>();
             for (int index : requested.partitions()) {
                 AddPartitionsToTxnPartitionResult result =

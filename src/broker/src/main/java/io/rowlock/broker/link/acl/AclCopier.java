@@ -16,6 +16,7 @@ import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.broker.security.sasl.ScramUsers;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
@@ -68,13 +69,14 @@ public final class AclCopier implements MetadataCopier {
 
     private CompletionStage<List<LinkFinding>> checkAcls(Scope scope) {
         return AclReader.read(scope)
-                .thenApply(selection -> selection.map(this::findings).orElse(List.of()))
+                .thenApply(selection ->
+                        selection.map(found -> findings(scope, found)).orElse(List.of()))
                 .exceptionally(failure ->
                         List.of(finding(LinkException.describe(failure)).setBlocking(true)));
     }
 
-    private List<LinkFinding> findings(AclSelection selection) {
-        List<LinkFinding> findings = new ArrayList<>();
+    private List<LinkFinding> findings(Scope scope, AclSelection selection) {
+        List<LinkFinding> findings = new ArrayList<>(differences(scope, selection.copied()));
         selection.findings().stream()
                 .sorted(Comparator.comparing(LinkFinding::blocking).reversed().thenComparing(LinkFinding::subject))
                 .limit(FINDINGS_MAX)
@@ -88,6 +90,33 @@ public final class AclCopier implements MetadataCopier {
                             + " Every client can read the copies. See docs/security/secure-a-cluster.md."));
         }
         return findings;
+    }
+
+    /** Finds the rights that one cluster's ACLs give on the other's topics. */
+    private List<LinkFinding> differences(Scope scope, Set<Acl> copied) {
+        MetadataImage now = image.get();
+        List<String> others = now.topics().stream()
+                .map(TopicInfo::name)
+                .filter(scope.topics().negate())
+                .toList();
+        Set<Acl> fromLink = new HashSet<>(new CopiedAcls(scope.link().name()).in(AclSet.in(now)));
+        Stream<LinkFinding> wider = copied.stream()
+                .filter(acl -> acl.resourceType() == ResourceType.TOPIC)
+                .flatMap(acl -> others.stream()
+                        .filter(acl::covers)
+                        .limit(1)
+                        .map(topic -> finding(
+                                        "It also applies to topics that the link does not copy, such as " + topic + ".")
+                                .setSubject("ACL " + acl)));
+        Stream<LinkFinding> own = AclSet.in(now).all().stream()
+                .filter(acl -> acl.resourceType() == ResourceType.TOPIC && acl.permission() == Permission.ALLOW)
+                .filter(acl -> !copied.contains(acl)
+                        && !fromLink.contains(acl)
+                        && scope.topicNames().stream().anyMatch(acl::covers))
+                .map(acl -> finding(
+                                "Only this cluster has it, and the link does not remove it. Delete it if the source has revoked it.")
+                        .setSubject("ACL " + acl));
+        return Stream.concat(wider, own).limit(FINDINGS_MAX).toList();
     }
 
     private LinkFinding finding(String message) {
@@ -120,8 +149,12 @@ public final class AclCopier implements MetadataCopier {
         CopiedAcls copies = new CopiedAcls(link.name());
         MetadataImage now = image.get();
         Predicate<Acl> hasMoved = onlyForPromotedTopics(scope, now);
+        Set<Acl> known = new HashSet<>(AclSet.in(now).all());
+        List<Acl> newAllows = selection.copied().stream()
+                .filter(acl -> acl.permission() == Permission.ALLOW && !hasMoved.test(acl) && !known.contains(acl))
+                .toList();
         Set<Acl> wanted = Stream.concat(
-                        selection.copied().stream().filter(hasMoved.negate()),
+                        selection.copied().stream().filter(acl -> !hasMoved.test(acl) || limits(acl, newAllows)),
                         copies.in(AclSet.in(now)).stream().filter(hasMoved))
                 .collect(Collectors.toSet());
         if (copies.areCurrent(AclSet.in(now), wanted)) {
@@ -153,6 +186,17 @@ public final class AclCopier implements MetadataCopier {
         return acl -> acl.resourceType() == ResourceType.TOPIC
                 && promoted.stream().anyMatch(acl::covers)
                 && following.stream().noneMatch(acl::covers);
+    }
+
+    /** Whether the ACL is a user's exception from an ALLOW that also covers a promoted topic. */
+    private static boolean limits(Acl deny, List<Acl> allows) {
+        return deny.permission() == Permission.DENY
+                && !deny.principal().equals(Acl.ANY_PRINCIPAL)
+                && allows.stream()
+                        .anyMatch(allow -> allow.resourceType() == deny.resourceType()
+                                && allow.covers(deny.resourceName())
+                                && (allow.principal().equals(deny.principal())
+                                        || allow.principal().equals(Acl.ANY_PRINCIPAL)));
     }
 
     private static boolean isStillCopying(EntryEditor entries, LinkDefinition read) {

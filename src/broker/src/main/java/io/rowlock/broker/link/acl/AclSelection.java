@@ -60,12 +60,12 @@ final class AclSelection {
     }
 
     /**
-     * Whether a prefixed DENY limits a copied ALLOW. The source may create a topic with that prefix later. The link would then create
-     * the topic before its next copy of the ACLs, and the ALLOW alone would open it.
+     * Whether a DENY limits a copied ALLOW for names that the link does not select. The ALLOW covers those names here too. An
+     * unenforceable DENY of a single such name is left out, because it would stop the whole copy.
      */
     private static boolean restricts(SourceAcl deny, List<SourceAcl> allows) {
         return !deny.allows()
-                && deny.isPrefixed()
+                && (deny.isPrefixed() || deny.problem() == null)
                 && allows.stream()
                         .filter(allow -> allow.type() == deny.type())
                         .anyMatch(allow -> allow.isWildcard() || deny.name().startsWith(allow.name()));

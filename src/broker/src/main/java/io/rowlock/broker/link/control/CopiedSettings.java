@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,15 +37,6 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
     private static final byte TOPIC_RESOURCE = 2;
     private static final int TOPICS_PER_REQUEST = 200;
     private static final byte SET_ON_TOPIC = 1;
-
-    /** They describe how a cluster stores and replicates a topic. Kafka's flush settings would turn off this cluster's syncs. */
-    private static final Set<String> LOCAL = Set.of(
-            TopicConfigs.FLUSH_MESSAGES.name(),
-            TopicConfigs.FLUSH_MS.name(),
-            TopicConfigs.PREALLOCATE.name(),
-            TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name(),
-            TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
-            TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
 
     /** Reads the settings of topics. One that cannot be read gets a blocking finding instead. */
     static CompletionStage<Map<String, CopiedSettings>> read(
@@ -104,7 +94,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
     private void add(DescribeConfigsResourceResult setting, Map<String, String> defaults) {
         String name = setting.name();
         boolean own = setting.configSource() == SET_ON_TOPIC;
-        if (LOCAL.contains(name)) {
+        if (LinkedTopic.LOCAL_SETTINGS.contains(name)) {
             if (own) {
                 omitted.add(name + " is not copied, because each cluster has its own value");
             }
@@ -127,7 +117,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
     /** Returns the topic's configs with these settings. It keeps the link state, and the settings that each cluster has for itself. */
     Map<String, String> addTo(Map<String, String> configs) {
         Map<String, String> next = LinkedTopic.settingsOf(configs);
-        next.keySet().retainAll(LOCAL);
+        next.keySet().retainAll(LinkedTopic.LOCAL_SETTINGS);
         next.putAll(values);
         return LinkedTopic.withSettings(configs, next);
     }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
@@ -10,6 +11,7 @@ import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.link.spi.MetadataCopier;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
@@ -17,6 +19,7 @@ import io.rowlock.protocol.message.MetadataResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -31,17 +34,27 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
     /** @param topics the selected topics that the source has */
     record Result(String sourceClusterId, List<String> topics, List<LinkFinding> findings) {}
 
-    static MetadataCopier.Scope scope(LinkClient client, SourceTopics source) {
+    /** Includes the copies that the link no longer selects, or whose source is gone. They must keep their DENY rules. */
+    static MetadataCopier.Scope scope(MetadataImage image, LinkClient client, SourceTopics source) {
+        Set<String> names = new TreeSet<>(TopicSync.selected(client, source));
+        LocalTopic.of(image, client.definition().name()).stream()
+                .filter(LocalTopic::isCopying)
+                .forEach(topic -> names.add(topic.name()));
         return new MetadataCopier.Scope(
                 client.definition(),
                 client.source(),
-                client.settings()::selects,
-                new TreeSet<>(TopicSync.selected(client, source)),
+                name -> names.contains(name) || client.settings().selects(name),
+                names,
                 client.settings().groups());
     }
 
     /** Fails with a {@link LinkException} if the source cannot be used at all. */
     CompletionStage<Result> run() {
+        if (client.definition().settings().containsKey(LinkSettingNames.REGISTRY_URL)
+                && node.ports().copiers().stream().noneMatch(MetadataCopier::precedesOffsets)) {
+            throw LinkException.invalid(
+                    "an embedded broker has no schema registry. Remove " + LinkSettingNames.REGISTRY_URL);
+        }
         return client.source().metadata(null).thenCompose(response -> {
             String clusterId = Objects.requireNonNullElse(response.clusterId(), "");
             if (clusterId.equals(node.image().clusterId())) {
@@ -65,10 +78,10 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
                             "groups",
                             () -> new SourceGroups(
                                             client.source(), client.settings().groups())
-                                    .read(false)
+                                    .read(null)
                                     .thenApply(Findings::ofGroups))));
             for (MetadataCopier copier : node.ports().copiers()) {
-                parts.add(attempt(copier.subject(), () -> copier.check(scope(client, source))));
+                parts.add(attempt(copier.subject(), () -> copier.check(scope(node.image(), client, source))));
             }
             return Stages.forEach(parts, part -> part)
                     .thenApply(all -> new Result(

@@ -142,7 +142,7 @@ final class LinkSession {
         return Stages.call(() -> switch (definition().mode()) {
                     case FAILED_OVER -> CompletableFuture.completedFuture(List.<LinkFinding>of());
                     case PAUSED -> sync().sampleEnds().thenApply(ends -> List.<LinkFinding>of());
-                    case RUNNING, PROMOTED -> inTurn(current -> current.run(false));
+                    case RUNNING, PROMOTED -> inTurn(current -> current.run(null));
                 })
                 .handle((found, failure) -> {
                     if (failure == null) {

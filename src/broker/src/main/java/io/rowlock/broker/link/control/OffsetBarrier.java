@@ -84,6 +84,23 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
                         && report.lastStableOffset() >= end.offset());
     }
 
+    /** Names a partition that has its records, and waits only for the end of a transaction. */
+    Optional<String> openTransaction(Progress progress) {
+        for (LocalTopic topic : topics) {
+            for (int index = 0; index < topic.partitionCount(); index++) {
+                SourceEnds.End end = ends.ends().get(topic.id(index));
+                LedPartition report = progress.of(topic.id(index));
+                if (end != null
+                        && report != null
+                        && report.highWatermark() >= end.offset()
+                        && report.lastStableOffset() < end.offset()) {
+                    return Optional.of(topic.inSource(index) + " since offset " + report.lastStableOffset());
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Whether the source has elected another leader for a partition that has not passed its end. */
     boolean hasOlderEpochThan(Progress progress) {
         return ends.ends().entrySet().stream().anyMatch(each -> {

@@ -44,8 +44,13 @@ final class Promotion {
     CompletionStage<Result> attempt() {
         return compare(copying())
                 .thenCompose(behind -> behind.isEmpty()
-                        ? sync.run(true).thenCompose(this::afterLastPass)
+                        ? lastPass()
                         : CompletableFuture.completedFuture(new Result(behind, List.of())));
+    }
+
+    private CompletionStage<Result> lastPass() {
+        return sync.run(names == null ? sync.client().settings()::selects : names::contains)
+                .thenCompose(this::afterLastPass);
     }
 
     private List<LocalTopic> copying() {

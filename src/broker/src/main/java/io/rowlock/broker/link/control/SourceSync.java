@@ -1,6 +1,7 @@
 package io.rowlock.broker.link.control;
 
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourcePartition;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class SourceSync {
 
     private static final Duration BARRIER_POLL = Duration.ofMillis(100);
     private static final int BARRIER_POLLS_MAX = 50;
+
+    /** The default transaction timeout of Kafka's producers is 1 minute. */
+    private static final long BARRIER_AGE_MAX_MILLIS = 90_000;
 
     private final LinkEnvironment node;
     private final LinkClient client;
@@ -84,22 +89,25 @@ final class SourceSync {
     /**
      * Fails if the source's metadata cannot be read. Other failures become findings.
      *
-     * @param last whether a promotion follows. The pass then reads stable offsets, and waits until they are stored
+     * @param promoted null, unless a promotion of these topics follows. The pass then reads stable offsets in them, and waits until
+     *     those are stored
      */
-    CompletionStage<List<LinkFinding>> run(boolean last) {
-        return new Pass(last).run();
+    CompletionStage<List<LinkFinding>> run(@Nullable Predicate<String> promoted) {
+        return new Pass(promoted).run();
     }
 
     /** Reads in the barrier's order: offsets, then topics, ends and schemas. */
     private final class Pass {
 
         private final boolean last;
+        private final @Nullable Predicate<String> promoted;
         private final List<LinkFinding> findings = Collections.synchronizedList(new ArrayList<>());
         private SourceGroups.@Nullable Reading offsets;
         private long offsetsReadAt;
 
-        Pass(boolean last) {
-            this.last = last;
+        Pass(@Nullable Predicate<String> promoted) {
+            this.last = promoted != null;
+            this.promoted = promoted;
         }
 
         CompletionStage<List<LinkFinding>> run() {
@@ -111,18 +119,28 @@ final class SourceSync {
                     .thenCompose(brokers -> attempt("groups", this::readOffsets))
                     .thenCompose(done -> client.source().metadata(null))
                     .thenApply(SourceTopics::new)
-                    .thenCompose(source -> attempt(
-                                    "topics",
-                                    () -> new TopicSync(node, client, source, false)
-                                            .run()
-                                            .thenAccept(findings::addAll))
+                    .thenCompose(source -> copyMetadata(source, false)
+                            .thenCompose(protectedHere -> syncTopics(source, protectedHere))
                             .thenCompose(synced -> afterTopics(source, synced)))
                     .thenApply(done -> List.copyOf(findings));
         }
 
+        /** Creates no topic that everybody could read for lack of its ACLs. */
+        private CompletionStage<Boolean> syncTopics(SourceTopics source, boolean hasRights) {
+            boolean open = !hasRights
+                    && node.settings().get().allowEveryoneIfNoAclFound()
+                    && AuthorizationMode.isEnforced(node.image());
+            return attempt(
+                            "topics",
+                            () -> new TopicSync(node, client, source, open)
+                                    .run()
+                                    .thenAccept(findings::addAll))
+                    .thenApply(synced -> synced && !open);
+        }
+
         private CompletionStage<Void> readOffsets() {
             offsetsReadAt = node.clock().wallMillis();
-            return groups.read(last).thenAccept(reading -> {
+            return groups.read(promoted).thenAccept(reading -> {
                 offsets = reading;
                 findings.addAll(Findings.ofGroups(reading));
             });
@@ -133,7 +151,7 @@ final class SourceSync {
                     .filter(topic -> topic.isCopying() || topic.link().state() == LinkedTopic.State.PROMOTED)
                     .toList();
             return readEnds(source, topics)
-                    .thenCompose(ends -> copyMetadata(source).thenCompose(usable -> {
+                    .thenCompose(ends -> copyMetadata(source, true).thenCompose(usable -> {
                         List<LocalTopic> covered = withoutLaterWrites(topics, ends);
                         SourceGroups.Reading reading = offsets;
                         ends.missing().entrySet().stream()
@@ -187,16 +205,16 @@ final class SourceSync {
             return kept;
         }
 
-        /** Returns whether consumers could use the copied records. */
-        private CompletionStage<Boolean> copyMetadata(SourceTopics source) {
+        /** Runs the copiers of one stage, and returns whether all have succeeded. */
+        private CompletionStage<Boolean> copyMetadata(SourceTopics source, boolean beforeOffsets) {
             if (!client.definition().mode().followsSource()) {
                 return CompletableFuture.completedFuture(true);
             }
-            MetadataCopier.Scope scope = LinkCheck.scope(client, source);
-            return Stages.forEach(
-                            node.ports().copiers(),
-                            copier -> attempt(copier.subject(), () -> copier.copy(scope))
-                                    .thenApply(done -> done || !copier.precedesOffsets()))
+            MetadataCopier.Scope scope = LinkCheck.scope(node.image(), client, source);
+            List<MetadataCopier> copiers = node.ports().copiers().stream()
+                    .filter(copier -> copier.precedesOffsets() == beforeOffsets)
+                    .toList();
+            return Stages.forEach(copiers, copier -> attempt(copier.subject(), () -> copier.copy(scope)))
                     .thenApply(results -> !results.contains(false));
         }
 
@@ -223,6 +241,13 @@ final class SourceSync {
                 // The source may have truncated below these ends, and then no copy ever passes them.
                 if (barrier.hasOlderEpochThan(progress)) {
                     pending = null;
+                }
+                if (!last && node.clock().wallMillis() - barrier.readAtMillis() > BARRIER_AGE_MAX_MILLIS) {
+                    barrier.openTransaction(progress)
+                            .ifPresent(where -> findings.add(Findings.blocking(
+                                    "groups",
+                                    "their offsets are not copied while a transaction is open in " + where
+                                            + ". End it in the source")));
                 }
                 return unfinished("their offsets wait for the records and transactions of " + behind.get());
             });

@@ -2,6 +2,7 @@ package io.rowlock.broker.link.control;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
@@ -64,6 +65,9 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
         // A source that still responds makes the report exact.
         return Stages.atMost(session.sample(), LAST_SAMPLE_TIMEOUT, node.scheduler())
                 .thenCompose(over -> request.topics().isEmpty()
+                        ? prepareFailover(session.definition())
+                        : CompletableFuture.completedFuture(null))
+                .thenCompose(over -> request.topics().isEmpty()
                         ? definitions.setMode(request.name(), Set.of(Mode.values()), Mode.FAILED_OVER)
                         : CompletableFuture.completedFuture(null))
                 .thenCompose(done -> LocalTopic.commit(
@@ -73,6 +77,11 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
                                 .map(topic -> topic.changeTo(topic.link().with(LinkedTopic.State.FAILING_OVER)))
                                 .toList()))
                 .thenCompose(done -> awaitBoundaries(session, request, List.of()));
+    }
+
+    private CompletionStage<Void> prepareFailover(LinkDefinition link) {
+        return Stages.forEach(node.ports().copiers(), copier -> copier.beforeFailover(link))
+                .thenApply(done -> null);
     }
 
     private static List<LocalTopic> selected(LinkSession session, AlterLinkRequest request) {

@@ -57,7 +57,7 @@ final class PartitionCopy {
         BUSY,
         /** Needs the end of its last batch's epoch in the source. */
         CHECK_EPOCH,
-        /** Needs the source's batch at its last offset, because it does not know that epoch. */
+        /** Needs the source's batch at its last offset, because it does not know that epoch, or the source has no topic ids. */
         CHECK_BATCH,
         /** Needs the source's log start, because its offset is out of range. */
         FIND_START,
@@ -203,13 +203,15 @@ final class PartitionCopy {
         CopyHistory history = context.history().read(key);
         tombstones.extendTo(history.tombstonesKeptUntil());
         SourceEpoch last = history.epochAt(log.epochOf(end - 1), end - 1);
+        lastSourceEpoch = last != null
+                        && last.sourceEpoch() >= 0
+                        && source.epoch() >= 0
+                        && last.timeline() == context.history().timeline()
+                ? last.sourceEpoch()
+                : -1;
         if (log.startOffset() == end) {
             startWithoutRecords();
-        } else if (last != null
-                && last.sourceEpoch() >= 0
-                && source.epoch() >= 0
-                && last.timeline() == context.history().timeline()) {
-            lastSourceEpoch = last.sourceEpoch();
+        } else if (lastSourceEpoch >= 0 && !link.sourceTopicId().equals(SourceTopics.NO_ID)) {
             step = Step.CHECK_EPOCH;
         } else {
             then(
@@ -294,10 +296,22 @@ final class PartitionCopy {
             note(
                     "the source has not returned its record at offset " + (end - 1) + ", which is the last one here",
                     false);
-        } else if (batch != null && Objects.requireNonNull(lastBatch).matches(batch)) {
-            onVerified();
-        } else {
+        } else if (batch == null) {
             diverged();
+        } else {
+            boolean matches = Objects.requireNonNull(lastBatch).matches(batch);
+            boolean mayBeCompacted =
+                    batch.baseOffset() >= end || partition.settings().compaction() != null;
+            if (lastSourceEpoch >= 0 && (matches || mayBeCompacted)) {
+                step = Step.CHECK_EPOCH;
+            } else if (matches) {
+                onVerified();
+            } else if (mayBeCompacted) {
+                stop("the copy cannot be verified, because the source has compacted or replaced the batch at offset "
+                        + (end - 1) + ". " + SourceTopics.remedy(id.topic()));
+            } else {
+                diverged();
+            }
         }
     }
 
@@ -461,7 +475,8 @@ final class PartitionCopy {
 
     private void diverged() {
         stop("the source no longer has the record at offset " + (end - 1)
-                + " that was copied. It has truncated its log," + " as after an unclean election. "
+                + " that was copied. It has truncated its log,"
+                + " as after an unclean election, or re-created the topic. "
                 + SourceTopics.remedy(id.topic()));
     }
 

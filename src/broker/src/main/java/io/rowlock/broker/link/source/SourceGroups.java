@@ -62,6 +62,8 @@ public final class SourceGroups {
     /** A group is missing from the lists while its coordinator moves or is down. Such a group must not look deleted. */
     private volatile Set<String> known = Set.of();
 
+    private volatile Predicate<String> mustBeStable = topic -> true;
+
     public SourceGroups(SourceCluster source, Predicate<String> selected) {
         this.source = source;
         this.selected = selected;
@@ -70,9 +72,12 @@ public final class SourceGroups {
     /**
      * Queries the brokers of the last metadata.
      *
-     * @param stable whether a group fails while a transaction has pending offsets in it
+     * @param stableIn null, or the topics in which a transaction's pending offsets make a group fail. Pending offsets in other topics
+     *     are left out
      */
-    public CompletionStage<Reading> read(boolean stable) {
+    public CompletionStage<Reading> read(@Nullable Predicate<String> stableIn) {
+        boolean stable = stableIn != null;
+        mustBeStable = stableIn == null ? topic -> true : stableIn;
         Reading reading = new Reading();
         Set<String> unlisted = new ConcurrentSkipListSet<>(known);
         return Stages.forEach(
@@ -192,8 +197,10 @@ public final class SourceGroups {
             @Nullable String metadata,
             short error) {}
 
-    private static void add(Reading reading, String group, short groupError, List<Fetched> all) {
+    private void add(Reading reading, String group, short groupError, List<Fetched> all) {
         ErrorCode error = ErrorCode.forCode(all.stream()
+                .filter(each -> each.error() != ErrorCode.UNSTABLE_OFFSET_COMMIT.code()
+                        || mustBeStable.test(each.partition().topic()))
                 .map(Fetched::error)
                 .filter(code -> code != 0)
                 .findFirst()

@@ -6,6 +6,7 @@ import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
@@ -19,7 +20,7 @@ public interface MetadataCopier {
      * One link, as a copier sees it.
      *
      * @param topics whether the link selects a topic name
-     * @param topicNames the selected topics that the source has
+     * @param topicNames the selected topics that the source has, and those that the link is copying
      * @param groups whether the link selects a group
      */
     record Scope(
@@ -32,7 +33,10 @@ public interface MetadataCopier {
     /** Names the kind in a link's problems, such as "ACLs". */
     String subject();
 
-    /** Whether copied group offsets wait for a successful copy, because consumers could not read the records without it. */
+    /**
+     * Whether copied group offsets wait for a successful copy, because consumers could not read the records without it. Other kinds are
+     * rights, and are copied before the topics that they protect.
+     */
     boolean precedesOffsets();
 
     /** Says what cannot be carried over. Changes nothing. The link may not exist yet. Fails like {@link #copy}. */
@@ -43,4 +47,9 @@ public interface MetadataCopier {
      * Fails with a {@link LinkException}. It is called about every 5 s, so it must be cheap when nothing has changed.
      */
     CompletionStage<Void> copy(Scope scope);
+
+    /** Prepares this cluster for the loss of what the source had last. It may be repeated. */
+    default CompletionStage<Void> beforeFailover(LinkDefinition link) {
+        return CompletableFuture.completedFuture(null);
+    }
 }

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The ACLs that one link has copied. Each stored ACL lists the links that copied it, and is removed with the last of them. An ACL
@@ -47,12 +46,25 @@ public record CopiedAcls(String link) {
         return AclRules.Result.changed(change.affected());
     }
 
-    /** Makes the link's ACLs this cluster's own, so that a later link with the same name does not remove them. */
+    /** Keeps the link's ACLs after its deletion. A later link with the same name takes over only those that its source has. */
     public void release(EntryEditor entries) {
-        entries.update(
-                AclSet.STORED,
-                in(entries.get(AclSet.STORED)).stream().collect(Collectors.toMap(Acl::key, acl -> List.of())),
-                Set.of());
+        Map<List<String>, List<String>> put = new HashMap<>();
+        entries.get(AclSet.STORED).linksByAcl().forEach((acl, links) -> {
+            if (links.contains(link)) {
+                put.put(
+                        acl.key(),
+                        links.stream()
+                                .map(each -> each.equals(link) ? released() : each)
+                                .distinct()
+                                .toList());
+            }
+        });
+        entries.update(AclSet.STORED, put, Set.of());
+    }
+
+    /** No link can have this name. */
+    private String released() {
+        return link + "/released";
     }
 
     private Change change(AclSet stored, Set<Acl> wanted) {
@@ -64,6 +76,9 @@ public record CopiedAcls(String link) {
         stored.linksByAcl().forEach((acl, before) -> {
             Set<String> links = new TreeSet<>(before);
             boolean changed = wanted.contains(acl) ? links.add(link) : links.remove(link);
+            if (wanted.contains(acl)) {
+                links.remove(released());
+            }
             if (links.isEmpty()) {
                 change.removed().add(acl.key());
                 change.affected().add(acl);

@@ -86,6 +86,8 @@ class AclCopierTest {
                 "ALLOW READ TOPIC LITERAL * User:a",
                 "ALLOW WRITE TOPIC PREFIXED ord User:a",
                 "DENY READ TOPIC PREFIXED secret User:a",
+                "DENY READ TOPIC LITERAL salaries User:a",
+                "DENY READ GROUP LITERAL bills User:a",
                 "DENY WRITE TOPIC LITERAL orders User:b",
                 "ALLOW READ GROUP PREFIXED bill User:a",
                 "ALLOW WRITE TRANSACTIONAL_ID LITERAL checkout User:a");
@@ -153,6 +155,45 @@ class AclCopierTest {
         sourceHas();
         copy(link);
         assertThat(stored()).containsExactly(READ);
+    }
+
+    @Test
+    void aLaterLinkWithTheSameNameTakesOverTheReleasedAclsThatItsSourceHas() {
+        sourceHas(READ);
+        copy(link);
+        update(new CopiedAcls(link.name())::release);
+        copy(link);
+
+        sourceHas();
+        copy(link);
+
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    void theCheckNamesRightsThatOnlyOneClusterGives() {
+        Acl all = acl("ALLOW READ TOPIC LITERAL * User:ops");
+        localTopics.add(new TopicInfo(new UUID(1, 1), "salaries", false, List.of(), Map.of()));
+        update(entries -> AclRules.create(entries, List.of(READ)));
+        sourceHas(all);
+
+        assertThat(Wait.result(copier.check(scope(link))).toString())
+                .contains("ACL " + all, "such as salaries", "ACL " + READ, "Only this cluster has it");
+    }
+
+    @Test
+    void aNewAllowThatCoversAPromotedTopicBringsItsExceptions() {
+        UUID id = new UUID(1, 1);
+        LinkedTopic promoted = LinkedTopic.copying(link.name(), id, id).with(LinkedTopic.State.PROMOTED);
+        localTopics.add(new TopicInfo(id, "orders.old", false, List.of(), promoted.addTo(Map.of())));
+        Acl allow = acl("ALLOW READ TOPIC PREFIXED orders User:b");
+        Acl exception = acl("DENY READ TOPIC LITERAL orders.old User:b");
+        sourceHas(allow, exception, acl("DENY ALL TOPIC LITERAL orders.old User:*"));
+
+        copy(link);
+        copy(link);
+
+        assertThat(stored()).containsExactlyInAnyOrder(allow, exception);
     }
 
     @Test

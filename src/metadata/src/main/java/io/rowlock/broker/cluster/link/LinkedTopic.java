@@ -25,6 +25,15 @@ import org.jspecify.annotations.Nullable;
 public record LinkedTopic(
         String link, UUID copyId, UUID sourceTopicId, State state, List<Long> copiedEnds, List<Long> boundaries) {
 
+    /** The settings that a link does not copy. Kafka's flush settings would turn off this cluster's syncs. */
+    public static final Set<String> LOCAL_SETTINGS = Set.of(
+            TopicConfigs.FLUSH_MESSAGES.name(),
+            TopicConfigs.FLUSH_MS.name(),
+            TopicConfigs.PREALLOCATE.name(),
+            TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name(),
+            TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
+            TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
+
     private static final String PREFIX = TopicConfigs.LINK_STATE_PREFIX;
     private static final String LINK = PREFIX + "name";
     private static final String COPY_ID = PREFIX + "copy.id";
@@ -150,5 +159,14 @@ public record LinkedTopic(
         next.keySet().removeIf(name -> !name.startsWith(PREFIX));
         next.putAll(settings);
         return next;
+    }
+
+    /** Whether {@code settings} would change one that a link maintains. Compaction could then remove records that the source keeps. */
+    public static boolean changesCopiedSettings(Map<String, String> configs, Map<String, String> settings) {
+        Map<String, String> before = settingsOf(configs);
+        Map<String, String> after = settingsOf(settings);
+        before.keySet().removeAll(LOCAL_SETTINGS);
+        after.keySet().removeAll(LOCAL_SETTINGS);
+        return isLinked(configs) && !before.equals(after);
     }
 }
