@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.assembly.BackupAssembly;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
@@ -87,6 +88,7 @@ public final class Broker {
     private final CoordinatorAssembly coordinators;
     private final OutboxAssembly outbox;
     private final LinkAssembly links;
+ private final BackupAssembly backup;
     private final GatewayAssembly gateway;
     private final ReplicationAssembly replication;
     private final List<FeatureAssembly> features;
@@ -138,7 +140,8 @@ public final class Broker {
         this.metrics = new ConnectionMetrics(ports.clock());
         BrokerSettings settings = config.settings();
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
-        this.partitionServices = new PartitionServices(
+        this.backup = new BackupAssembly(config.backup(), ports, directory, metadata::image);
+ this.partitionServices = new PartitionServices(
                 config,
                 ports,
                 stores,
@@ -146,7 +149,7 @@ public final class Broker {
                 threads,
                 directory,
                 liveSettings,
-                () -> metadata.image().nodes().size());
+                () -> metadata.image().nodes().size(), backup.remoteLogs());
         Authorizer authorizer = new Authorizer(
                 metadata::image,
                 new Authorizer.Settings(settings.superUsers(), settings.allowEveryoneIfNoAclFound()),
@@ -174,7 +177,8 @@ public final class Broker {
         this.coordinators = new CoordinatorAssembly(context);
         this.outbox = new OutboxAssembly(context, autoCreation);
         this.links = new LinkAssembly(context, coordinators);
-        this.gateway = new GatewayAssembly(context, security);
+        backup.servePeers(context);
+ this.gateway = new GatewayAssembly(context, security);
         this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
         this.features = List.of(
                 new RecordAssembly(context, coordinators, fetchSessionBytesMax),
@@ -184,9 +188,7 @@ public final class Broker {
                 new GroupAssembly(context, coordinators, topics),
                 new ShareAssembly(context, coordinators, autoCreation),
                 security,
-                outbox,
-                links,
-                gateway,
+                outbox, links, backup, gateway,
                 replication);
         this.stats = new NodeStats(
                 config.nodeId(),
@@ -219,6 +221,7 @@ public final class Broker {
         metadata.addListener(liveSettings::apply);
         metadata.addListener(RestoreLock::log);
         partitionServices.start(metadata);
+ backup.start(context);
     }
 
     /** Returns a network whose connections are authenticated with the cluster secret, as peer listeners require. */
@@ -385,6 +388,7 @@ public final class Broker {
             tasks.stop();
         }
         links.stop();
+ backup.stop();
         coordinators.close();
         context.peers().close();
         replication.stop();

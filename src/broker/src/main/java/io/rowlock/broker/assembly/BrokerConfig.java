@@ -1,5 +1,7 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.backup.spi.BackupConfig;
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.sasl.InitialUser;
@@ -24,7 +26,12 @@ public record BrokerConfig(
         BrokerSettings settings,
         int eventLoops,
         List<InitialUser> users,
-        JournalConfig journal) {
+        JournalConfig journal, @Nullable BackupConfig backup) {
+
+    /** Without a bucket. */
+    public BrokerConfig(int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops, List<InitialUser> users, JournalConfig journal) {
+        this(nodeId, durability, diskReserveBytes, settings, eventLoops, users, journal, null);
+    }
 
     /** Creates a config without a journal. */
     public BrokerConfig(
@@ -33,7 +40,10 @@ public record BrokerConfig(
     }
 
     public BrokerConfig withJournal(JournalConfig other) {
-        return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, other);
+        return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, other, backup); }
+
+    public BrokerConfig withBackup(@Nullable BackupConfig other) {
+        return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, journal, other);
     }
 
     /** The size of the pool that opens, closes and deletes logs. */

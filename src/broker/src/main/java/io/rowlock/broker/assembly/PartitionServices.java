@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -71,7 +72,7 @@ public final class PartitionServices {
             BrokerThreads threads,
             LogDirectory directory,
             DynamicBrokerSettings liveSettings,
-            IntSupplier clusterSize) {
+            IntSupplier clusterSize, RemoteLogs remote) {
         this.settings = config.settings();
         this.directory = directory;
         MetadataStore store = stores.metadata();
@@ -106,7 +107,7 @@ public final class PartitionServices {
                         config.nodeId(), lease.brokerEpoch(), stores.leadership(), clock, scheduler),
                 logStarts,
                 metrics,
-                new UnsyncedAckGate(directory, config.durability(), threads.disk()));
+                new UnsyncedAckGate(directory, config.durability(), threads.disk()), remote);
         this.partitions = new ReplicaManager(environment, owners, logs, configMapper::partitionSettings);
         this.checkpointer = new Checkpointer(partitions, logs, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
         this.producerExpiry = new ProducerExpiryTask(partitions, scheduler);

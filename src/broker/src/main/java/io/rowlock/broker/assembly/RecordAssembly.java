@@ -1,5 +1,9 @@
 package io.rowlock.broker.assembly;
 
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.backup.DeletedRecords;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.broker.api.DisconnectWhenIsolated;
 import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
@@ -71,10 +75,17 @@ public final class RecordAssembly implements FeatureAssembly {
                 ApiKey.DELETE_RECORDS,
                 RecordAuthorization.deleteRecords(),
                 AdminChanges::deleteRecords,
-                new DeleteRecordsHandler(partitions, node.partitionServices().logStarts()));
+                new DeleteRecordsHandler(partitions, node.partitionServices().logStarts(), this::deleteInBucket));
         apis.serve(
                 ApiKey.OFFSET_FOR_LEADER_EPOCH,
                 RecordAuthorization.offsetForLeaderEpoch(),
                 new OffsetForLeaderEpochHandler(partitions));
+    }
+
+    private CompletionStage<Void> deleteInBucket(PartitionId id, DeletedRecords deleted) {
+        return Stages.call(() -> node.stores().metadata().updateEntries(entries -> {
+            deleted.storeIn(entries, id);
+            return true;
+        })).thenCompose(committed -> node.applied(committed.version()));
     }
 }

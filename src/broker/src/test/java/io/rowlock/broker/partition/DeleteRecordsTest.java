@@ -2,6 +2,7 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.CompletableFuture;
 import io.rowlock.broker.api.TestContext;
 import io.rowlock.broker.api.offsets.DeleteRecordsHandler;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -57,7 +58,7 @@ class DeleteRecordsTest {
         DeleteRecordsRequest request = new DeleteRecordsRequest()
                 .setTimeoutMs(timeoutMs)
                 .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(partitions)));
-        return context.start(new DeleteRecordsHandler(node.partitions(), node.logStarts()), request);
+        return context.start(new DeleteRecordsHandler(node.partitions(), node.logStarts(), (id, deleted) -> CompletableFuture.failedFuture(new AssertionError("no topic is tiered"))), request);
     }
 
     private DeleteRecordsPartitionResult delete(String topic, long... offsets) {

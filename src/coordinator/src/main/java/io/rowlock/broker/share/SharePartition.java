@@ -309,7 +309,7 @@ public final class SharePartition {
             closeLocked(ErrorCode.NONE);
             return;
         }
-        open.skipTo(view.leaderLog().startOffset());
+        open.skipTo(log.startOffset(view.leaderLog()));
         boolean dirty = open.isDirty();
         if (rounds.claim(dirty)) {
             effects.add(() -> node.store().queueRound(this, dirty));

@@ -1,5 +1,7 @@
 package io.rowlock.broker.share;
 
+import io.rowlock.ports.async.Stages;
+import io.rowlock.broker.partition.remote.TimestampLookup;
 import io.rowlock.broker.config.group.OffsetReset;
 import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
 import io.rowlock.broker.coordinator.store.share.ShareState;
@@ -52,22 +54,21 @@ record SharePartitionLoader(SharePartition target, SharePartitions node) {
         OffsetReset reset = node.settings(key().groupId()).autoOffsetReset();
         switch (reset.strategy()) {
             case EARLIEST ->
-                target.open(stateEpoch, new InFlightRecords(view.leaderLog().startOffset()));
+                target.open(stateEpoch, new InFlightRecords(target.log().startOffset(view.leaderLog())));
             case LATEST -> target.open(stateEpoch, new InFlightRecords(view.highWatermark()));
             case BY_DURATION -> node.readers().execute(() -> startAtTime(stateEpoch, view, reset.durationMs()));
         }
     }
 
     private void startAtTime(long stateEpoch, PartitionView view, long durationMs) {
-        TimestampOffset found;
-        try {
-            long timestamp = Math.max(0, node.clock().wallMillis() - durationMs);
-            found = view.leaderLog().offsetForTimestamp(timestamp, view.highWatermark());
-        } catch (IOException | RuntimeException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot search {0} by timestamp: {1}", target.log(), e);
-            target.close(ErrorCode.KAFKA_STORAGE_ERROR);
-            return;
-        }
-        target.open(stateEpoch, new InFlightRecords(found == null ? view.highWatermark() : found.offset()));
+        long timestamp = Math.max(0, node.clock().wallMillis() - durationMs);
+        TimestampLookup.firstAtOrAfter(target.log(), view.leaderLog(), timestamp, view.highWatermark()).whenComplete((found, failure) -> {
+            if (failure == null) {
+                target.open(stateEpoch, new InFlightRecords(found.map(TimestampOffset::offset).orElse(view.highWatermark())));
+            } else {
+                LOG.log(System.Logger.Level.WARNING, "Cannot search {0} by timestamp: {1}", target.log(), Stages.cause(failure));
+                target.close(ErrorCode.KAFKA_STORAGE_ERROR);
+            }
+        });
     }
 }

@@ -1,5 +1,8 @@
 package io.rowlock.broker.share;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -34,6 +37,7 @@ public final class ShareRead {
     private final List<LogBatch> batches = new ArrayList<>();
     private FileRecords records = FileRecords.empty();
     private long availableBytes;
+ private CompletionStage<Void> download = CompletableFuture.completedStage(null);
 
     /** @param lastWanted the read ends with the batch that reaches this offset */
     ShareRead(Partition partition, PartitionView view, long from, long lastWanted, boolean readCommitted) {
@@ -46,13 +50,16 @@ public final class ShareRead {
 
     /** Whether {@link #run} may block, and so must not run on an event loop. */
     public boolean needsDisk() {
-        return !view.leaderLog().isHot(from);
+        return from < view.leaderLog().startOffset() || !view.leaderLog().isHot(from);
     }
 
     /** Finds the batches. Afterwards the caller must call {@link #take} exactly once, even after an error. */
     public ErrorCode run(int maxBytes, boolean atLeastOneBatch) {
         LogSnapshot log = view.leaderLog();
         try {
+            if (partition.isEvicted(log, from)) {
+                return readEvicted(maxBytes, atLeastOneBatch);
+            }
             ReadResult found = readCommitted
                     ? log.readCommitted(
                             from,
@@ -61,9 +68,7 @@ public final class ShareRead {
                             atLeastOneBatch)
                     : log.read(from, view.highWatermark(), maxBytes, atLeastOneBatch);
             // The offset is out of range only if the log start has just passed it. The next turn starts there.
-            if (found instanceof FetchSlice slice && slice.records().sizeInBytes() > 0) {
-                records = slice.records();
-                availableBytes = slice.available();
+            if (found instanceof FetchSlice slice) {
                 scan(slice);
             }
             return ErrorCode.NONE;
@@ -76,7 +81,27 @@ public final class ShareRead {
         }
     }
 
+    private ErrorCode readEvicted(int maxBytes, boolean atLeastOneBatch) throws IOException {
+        RemoteRead read = partition.remote().read(partition, from, maxBytes, atLeastOneBatch, readCommitted);
+        if (read instanceof RemoteRead.Found found) {
+            scan(found.slice());
+        } else if (read instanceof RemoteRead.Pending pending) {
+            download = pending.ready();
+        }
+        return read instanceof RemoteRead.Unavailable ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NONE;
+    }
+
+    /** Completes when another read is worth trying, if this one found nothing because it needs the bucket. */
+    public CompletionStage<Void> download() {
+        return download;
+    }
+
     private void scan(FetchSlice slice) throws IOException {
+        if (slice.records().sizeInBytes() == 0) {
+            return;
+        }
+        records = slice.records();
+        availableBytes = slice.available();
         Map<Long, List<AbortedTransaction>> aborted =
                 slice.aborted().stream().collect(Collectors.groupingBy(AbortedTransaction::producerId));
         BatchScanner scanner = records.batches();

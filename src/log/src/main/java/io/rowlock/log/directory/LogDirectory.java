@@ -484,4 +484,9 @@ public final class LogDirectory implements AutoCloseable {
             journal.close();
         }
     }
+
+    /** The disk, the clock and the file handles that this directory's logs share. */
+    public LogEnvironment environment() {
+        return environment;
+    }
 }

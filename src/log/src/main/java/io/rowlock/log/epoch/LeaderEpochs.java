@@ -161,6 +161,16 @@ public final class LeaderEpochs {
     }
 
     @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof LeaderEpochs that && Arrays.equals(epochs, that.epochs) && Arrays.equals(starts, that.starts);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(starts);
+    }
+
+    @Override
     public String toString() {
         return "epochs " + Arrays.toString(epochs) + " from " + Arrays.toString(starts);
     }

@@ -21,17 +21,6 @@ public final class InactiveTopicConfigs {
     private static final String NO_TIERS = "there is no tiered storage";
 
     static final List<Setting> ALL = List.of(
-            Setting.named("remote.storage.enable", BOOLEAN, "false")
-                    .notEffective(NO_TIERS, "false")
-                    .documented("Whether old segments move to remote storage."),
-            Setting.named("remote.log.copy.disable", BOOLEAN, "false")
-                    .notEffective(NO_TIERS)
-                    .documented("Whether copying to remote storage is paused."),
-            Setting.named("remote.log.delete.on.disable", BOOLEAN, "false")
-                    .notEffective(NO_TIERS)
-                    .documented("Whether turning remote storage off deletes the remote segments."),
-            tiered("local.retention.ms", -2, -2, "How long segments stay on disk when remote storage is on."),
-            tiered("local.retention.bytes", -2, -2, "How many bytes stay on disk when remote storage is on."),
             tiered("remote.copy.lag.ms", 0, -1, "How old a segment must be before it is copied to remote storage."),
             tiered(
                     "remote.copy.lag.bytes",

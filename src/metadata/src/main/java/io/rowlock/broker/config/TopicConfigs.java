@@ -259,7 +259,7 @@ public final class TopicConfigs {
             DEAD_LETTER_GROUP_ENABLE);
 
     private static final Map<String, Setting> ALL = byName(
-            Stream.concat(STORED.stream(), InactiveTopicConfigs.ALL.stream()).toList());
+            Stream.of(STORED, TieringConfigs.ALL, InactiveTopicConfigs.ALL).flatMap(List::stream).toList());
 
     private TopicConfigs() {}
 

@@ -1,5 +1,7 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
@@ -211,6 +213,25 @@ public final class Partition {
         settings = newSettings;
         updateRole();
         lifecycle.reportConditionIfChanged();
+    }
+
+    public RemoteLogs remote() {
+        return environment.remote();
+    }
+
+    /** The first offset that clients may read. If the partition is tiered, it is at most the log's local start. Any thread. */
+    public long startOffset(LogSnapshot local) {
+        return settings.remote().tiered() ? remote().range(this, local).start() : local.startOffset();
+    }
+
+    /** Whether a client's read at this offset needs the bucket. Any thread. */
+    public boolean isEvicted(LogSnapshot local, long offset) {
+        return offset < local.startOffset() && settings.remote().tiered();
+    }
+
+    /** Lets a replica lead that {@link RemoteLogs#holdsBack} has held back. Any thread. */
+    public void reconsiderRole() {
+        owner.execute(this, () -> maintenance.whenWritten(this::updateRole));
     }
 
     /** Applies the current settings and assignment, as far as the state of the log allows. */

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
@@ -28,4 +29,4 @@ public record PartitionSettings(
         LogConfig log,
         @Nullable CompactionConfig compaction,
         @Nullable LinkedTopic link,
-        boolean sealed) {}
+        boolean sealed, RemoteConfig remote) {}

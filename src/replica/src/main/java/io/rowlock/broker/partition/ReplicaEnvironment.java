@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.storage.DiskReserve;
@@ -29,4 +30,4 @@ public record ReplicaEnvironment(
         ReplicaConditionListener reports,
         LogStartOffsetManager logStarts,
         ReplicaMetrics metrics,
-        UnsyncedAckGate unsyncedAcks) {}
+        UnsyncedAckGate unsyncedAcks, RemoteLogs remote) {}

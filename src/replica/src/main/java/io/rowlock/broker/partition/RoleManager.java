@@ -70,11 +70,15 @@ final class RoleManager {
             return;
         }
         current.updateConfig(settings.log());
-        if (info.leader() == environment.nodeId()) {
-            makeLeader(info, settings.minInSyncReplicas());
+        if (info.leader() == environment.nodeId() && !isHeldBack(info)) { makeLeader(info, settings.minInSyncReplicas());
         } else {
             makeFollower(info);
         }
+    }
+
+    private boolean isHeldBack(PartitionInfo info) {
+        return !(role instanceof LeaderRole leader && leader.epoch() == info.leaderEpoch())
+                && environment.remote().holdsBack(partition, info.leaderEpoch(), log.snapshot(), !log.openTransactions().isEmpty());
     }
 
     private void makeLeader(PartitionInfo info, int minInSyncReplicas) {

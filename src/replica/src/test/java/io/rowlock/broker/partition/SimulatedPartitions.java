@@ -2,6 +2,8 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.partition.remote.RemoteLogs;
+import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.image.MetadataDelta;
@@ -187,7 +189,7 @@ public final class SimulatedPartitions {
                 reported::put,
                 starts,
                 new ReplicaMetrics(),
-                new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)));
+                new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)), RemoteLogs.NONE);
         ReplicaManager fresh = new ReplicaManager(
                 environment,
                 List.of(new PartitionOwner(owner, clock, scheduler, scheduler, committer)),
@@ -205,8 +207,7 @@ public final class SimulatedPartitions {
                             policy,
                             logConfig(),
                             compaction,
-                            null,
-                            false);
+                            null, false, RemoteConfig.DEFAULT);
                 });
         LogCleaner freshCleaner = new LogCleaner(
                 fresh, logs, files, () -> cleanerSettings, clock, scheduler, cleanerRandom, cleanerTasks::add);

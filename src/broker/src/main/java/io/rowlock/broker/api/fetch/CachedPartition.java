@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
+import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionListener;
 import io.rowlock.broker.partition.PartitionLookup;
@@ -50,6 +51,7 @@ final class CachedPartition implements PartitionListener {
     private boolean isPaused;
     private boolean byName;
     private @Nullable ReadAhead readAhead;
+ private @Nullable CompletionStage<Void> awaited;
     /** The log end offset at the last notification. Confined to the partition's owner thread. */
     private long seenEnd = -1;
 
@@ -121,14 +123,23 @@ final class CachedPartition implements PartitionListener {
     /** Every notification wakes a consumer. Only an append or a closed log wakes a follower. */
     @Override
     public void changed(Partition changed) {
-        boolean awaited = true;
+        boolean wakes = true;
         if (partitionSet.fetcherKind() == FetcherKind.REPLICAS) {
             PartitionView view = changed.view();
             long end = view.endOffset();
-            awaited = end != seenEnd || !view.status().isOpen();
+            wakes = end != seenEnd || !view.status().isOpen();
             seenEnd = end;
         }
-        onChange(awaited ? Change.AWAITED : Change.MINOR);
+        onChange(wakes ? Change.AWAITED : Change.MINOR);
+    }
+
+    /** Counts the end of a download as a change, once however often the fetch is planned meanwhile. */
+    @SuppressWarnings("ReferenceEquality") // A download has one stage.
+    void changeWhen(CompletionStage<Void> download, Partition source) {
+        if (download != awaited) {
+            awaited = download;
+            download.thenRun(() -> changed(source));
+        }
     }
 
     private void onChange(Change now) {

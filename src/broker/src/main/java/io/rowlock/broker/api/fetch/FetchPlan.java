@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
+import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
@@ -42,8 +43,10 @@ final class FetchPlan {
             if (partition != null) {
                 PartitionView view = partition.view();
                 LogSnapshot log = view.snapshot();
-                if (log != null
-                        && target.fetchOffset() < visibleEnd(view, log, limits)
+                if (log != null && isEvicted(target, partition, log, limits)) {
+                    return true;
+                }
+                if (log != null && target.fetchOffset() < visibleEnd(view, log, limits)
                         && !log.isHot(target.fetchOffset())
                         && !log.isPrepared(wanted(target, view, log, limits), target.readAhead())) {
                     return true;
@@ -51,6 +54,11 @@ final class FetchPlan {
             }
         }
         return false;
+    }
+
+    /** A follower copies only the local log, and restarts its own at the local start. */
+    private static boolean isEvicted(CachedPartition target, Partition partition, LogSnapshot log, FetchLimits limits) {
+        return !limits.forReplica() && partition.isEvicted(log, target.fetchOffset());
     }
 
     private static ReadAhead.Read wanted(
@@ -104,16 +112,19 @@ final class FetchPlan {
             return PartitionFetchResult.failed(target, error);
         }
         LogSnapshot log = view.openLog();
+        if (isEvicted(target, partition, log, limits)) {
+            return readEvicted(target, partition, view, limits, taken);
+        }
         int preferred = preferredReadReplica(target, partition, view, limits);
         if (preferred != ReadReplicaSelector.NONE) {
-            return found(target, view, log, null, null, false, preferred);
+            return found(target, view, limits, null, null, false, preferred);
         }
         EpochDivergence divergence = EpochDivergence.of(log, target.fetchOffset(), target.lastFetchedEpoch());
         if (divergence instanceof EpochDivergence.OutOfRange) {
             return outOfRange(target, view, log, limits);
         }
         return divergence instanceof EpochDivergence.Diverges diverges
-                ? found(target, view, log, diverges.end(), null, false, ReadReplicaSelector.NONE)
+                ? found(target, view, limits, diverges.end(), null, false, ReadReplicaSelector.NONE)
                 : read(target, partition, view, limits, taken);
     }
 
@@ -159,7 +170,7 @@ final class FetchPlan {
         int room = (int) Math.max(0, Math.min(target.maxBytes(), limits.maxBytes() - taken));
         boolean noRoom = room == 0 && (taken > 0 || limits.forReplica());
         if (!readable || noRoom || limits.throttled().test(partition)) {
-            return found(target, view, log, null, null, readable, ReadReplicaSelector.NONE);
+            return found(target, view, limits, null, null, readable, ReadReplicaSelector.NONE);
         }
         try {
             ReadResult found = log.readPrepared(wanted(target, view, log, limits), target.readAhead(), room);
@@ -169,18 +180,40 @@ final class FetchPlan {
                         : log.read(target.fetchOffset(), upperBound, room, taken == 0);
             }
             return found instanceof FetchSlice slice
-                    ? found(
-                            target,
-                            view,
-                            log,
+                    ? found(target, view, limits,
                             null,
                             slice,
                             slice.records().sizeInBytes() == 0,
                             ReadReplicaSelector.NONE)
-                    : outOfRange(target, view, log, limits);
-        } catch (IOException | RuntimeException e) {
+                    : afterLogStartMoved(target, partition, view, limits); } catch (IOException | RuntimeException e) {
             return unreadable(target, partition, limits, e);
         }
+    }
+
+    /** The segment was removed during the read. If it was evicted, the next plan finds the records in the bucket. */
+    private static PartitionFetchResult afterLogStartMoved(CachedPartition target, Partition partition, PartitionView view, FetchLimits limits) {
+        if (limits.forReplica() || !partition.settings().remote().tiered()) {
+            return outOfRange(target, view, view.openLog(), limits);
+        }
+        target.changed(partition);
+        return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
+    }
+
+    /** Returns no records until they are downloaded, so that the fetch's other partitions do not wait. */
+    private static PartitionFetchResult readEvicted(CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+        int room = (int) Math.max(0, Math.min(target.maxBytes(), limits.maxBytes() - taken));
+        if (room == 0 && taken > 0) {
+            return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
+        }
+        RemoteRead read = partition.remote().read(partition, target.fetchOffset(), room, taken == 0, limits.visibility() == FetchVisibility.COMMITTED_CONSUMER);
+        if (read instanceof RemoteRead.Found cached) {
+            return found(target, view, limits, null, cached.slice(), cached.slice().records().sizeInBytes() == 0, ReadReplicaSelector.NONE);
+        }
+        if (read instanceof RemoteRead.Pending pending) {
+            target.changeWhen(pending.ready(), partition);
+            return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
+        }
+        return PartitionFetchResult.failed(target, read instanceof RemoteRead.OutOfRange ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
     private static PartitionFetchResult unreadable(
@@ -195,19 +228,10 @@ final class FetchPlan {
     }
 
     private static PartitionFetchResult found(
-            CachedPartition target,
-            PartitionView view,
-            LogSnapshot log,
-            @Nullable EpochEnd diverging,
-            @Nullable FetchSlice slice,
-            boolean noRoom,
-            int preferredReadReplica) {
-        return new PartitionFetchResult(
-                target,
-                ErrorCode.NONE,
-                view.highWatermark(),
-                view.lastStableOffset(),
-                log.startOffset(),
+            CachedPartition target, PartitionView view, FetchLimits limits, @Nullable EpochEnd diverging, @Nullable FetchSlice slice, boolean noRoom, int preferredReadReplica) {
+        Partition partition = target.partition();
+        LogSnapshot log = view.openLog();
+        return new PartitionFetchResult(target, ErrorCode.NONE, view.highWatermark(), view.lastStableOffset(), limits.forReplica() || partition == null ? log.startOffset() : partition.startOffset(log),
                 diverging,
                 slice,
                 noRoom,

@@ -1,5 +1,8 @@
 package io.rowlock.broker.api.offsets;
 
+import io.rowlock.broker.cluster.backup.DeletedRecords;
+import java.util.function.BiFunction;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.image.TopicNames;
@@ -39,7 +42,11 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     private final ReplicaManager partitions;
     private final LogStartOffsetManager starts;
 
-    public DeleteRecordsHandler(ReplicaManager partitions, LogStartOffsetManager starts) {
+    private final BiFunction<PartitionId, DeletedRecords, CompletionStage<Void>> deleteInBucket;
+
+    /** @param deleteInBucket stores the new start of a tiered partition, and completes when this node has applied it */
+    public DeleteRecordsHandler(ReplicaManager partitions, LogStartOffsetManager starts, BiFunction<PartitionId, DeletedRecords, CompletionStage<Void>> deleteInBucket) {
+        this.deleteInBucket = deleteInBucket;
         this.partitions = partitions;
         this.starts = starts;
     }
@@ -98,7 +105,17 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             return CompletableFuture.completedFuture(DeleteRecordsOutcome.failed(rejection));
         }
         long start = offset == HIGH_WATERMARK ? view.highWatermark() : offset;
-        return starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout);
+        if (!partition.settings().remote().tiered()) {
+            return starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout);
+        }
+        long logStart = Math.max(start, partition.startOffset(view.leaderLog()));
+ return deleteInBucket.apply(partition.key().id(), new DeletedRecords(logStart, view.leaderEpoch()))
+                .thenCompose(stored -> starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout))
+                .thenApply(outcome -> outcome.error() == ErrorCode.NONE
+                        ? new DeleteRecordsOutcome(ErrorCode.NONE, logStart) : outcome)
+                // Only PostgreSQL can fail here. Its outage is logged elsewhere, and clients retry.
+                .exceptionally(failure -> DeleteRecordsOutcome.failed(ErrorCode.REQUEST_TIMED_OUT))
+                .toCompletableFuture();
     }
 
     private static ErrorCode validate(String topic, Partition partition, PartitionView view, long offset) {

@@ -1,5 +1,7 @@
 package io.rowlock.broker.api.offsets;
 
+import io.rowlock.ports.async.Stages;
+import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.offsets.OffsetSpecKind.Result;
@@ -47,7 +49,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
 
     @Override
     public void handle(RequestContext context, ListOffsetsRequest request, Consumer<ListOffsetsResponse> reply) {
-        Runnable result = () -> reply.accept(lookUp(context.apiVersion(), request));
+        Runnable result = () -> lookUp(context.apiVersion(), request).thenAccept(reply);
         boolean blocks = request.topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(requested -> OffsetSpecKind.of(requested.timestamp()).readsRecords());
@@ -61,28 +63,25 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
     /** Serves the same lookups to other nodes. */
     public PeerService<ListOffsetsRequest, ListOffsetsResponse> peerService() {
         return request -> CompletableFuture.supplyAsync(
-                () -> lookUp(ApiKey.LIST_OFFSETS.highestStableVersion(), request), readers);
+                () -> lookUp(ApiKey.LIST_OFFSETS.highestStableVersion(), request), readers).thenCompose(response -> response);
     }
 
-    private ListOffsetsResponse lookUp(int version, ListOffsetsRequest request) {
+    private CompletionStage<ListOffsetsResponse> lookUp(int version, ListOffsetsRequest request) {
+ List<CompletableFuture<?>> lookups = new ArrayList<>();
         boolean readCommitted = request.isolationLevel() == READ_COMMITTED;
         List<ListOffsetsTopicResponse> topics = new ArrayList<>(request.topics().size());
         uniquePartitions(request).forEach((name, partitions) -> {
             List<ListOffsetsPartitionResponse> results = new ArrayList<>(partitions.size());
             partitions.forEach((index, requested) -> {
-                Result result = requested.isPresent()
-                        ? lookUp(version, name, requested.get(), readCommitted)
-                        : Result.failed(ErrorCode.INVALID_REQUEST);
-                results.add(new ListOffsetsPartitionResponse()
-                        .setPartitionIndex(index)
-                        .setErrorCode(result.error().code())
-                        .setTimestamp(result.timestamp())
-                        .setOffset(result.offset())
-                        .setLeaderEpoch(version >= LEADER_EPOCH_VERSION ? result.leaderEpoch() : -1));
+                ListOffsetsPartitionResponse response = new ListOffsetsPartitionResponse().setPartitionIndex(index);
+                results.add(response);
+                lookups.add(requested.map(query -> lookUp(version, name, query, readCommitted)).orElseGet(() -> failed(ErrorCode.INVALID_REQUEST))
+                        .thenAccept(result -> response.setErrorCode(result.error().code()).setTimestamp(result.timestamp()).setOffset(result.offset()).setLeaderEpoch(version >= LEADER_EPOCH_VERSION ? result.leaderEpoch() : -1))
+                        .toCompletableFuture());
             });
             topics.add(new ListOffsetsTopicResponse().setName(name).setPartitions(results));
         });
-        return new ListOffsetsResponse().setTopics(topics);
+        return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new)).thenApply(done -> new ListOffsetsResponse().setTopics(topics));
     }
 
     /** The queries by topic and partition. A repeated partition maps to an empty value, because Kafka rejects it. */
@@ -98,34 +97,41 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         return once;
     }
 
-    private Result lookUp(int version, String topic, ListOffsetsPartition requested, boolean readCommitted) {
+    private CompletionStage<Result> lookUp(int version, String topic, ListOffsetsPartition requested, boolean readCommitted) {
         OffsetSpecKind query = OffsetSpecKind.of(requested.timestamp());
         if (!query.isKnown(requested.timestamp(), version)) {
-            return Result.failed(ErrorCode.UNSUPPORTED_VERSION);
+            return failed(ErrorCode.UNSUPPORTED_VERSION);
         }
         PartitionLookup located = partitions.find(topic, requested.partitionIndex());
         Partition partition = located.partition();
         if (partition == null) {
-            return Result.failed(located.error());
+            return failed(located.error());
         }
         PartitionView view = partition.view();
         ErrorCode error = view.checkLeader(requested.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            return Result.failed(error);
+            return failed(error);
         }
-        try {
-            Result result = query.lookUp(view, requested.timestamp(), readCommitted);
-            boolean unknownToClient =
-                    result.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
-            return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : result;
-        } catch (IOException | RuntimeException e) {
-            ErrorCode now = partition.view().checkLeader(requested.currentLeaderEpoch());
-            if (now != ErrorCode.NONE) {
-                // The leadership changed or the log was closed during the read.
-                return Result.failed(now);
+        return query.lookUp(partition, view, requested.timestamp(), readCommitted).handle((result, failure) -> {
+            if (failure != null) {
+                return Result.failed(errorAfter(failure, partition, requested));
             }
-            LOG.log(System.Logger.Level.ERROR, "Cannot look up an offset of " + partition, e);
-            return Result.failed(ErrorCode.KAFKA_STORAGE_ERROR);
+            boolean unknownToClient = result.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
+            return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : result;
+        });
+    }
+
+    private static ErrorCode errorAfter(Throwable failure, Partition partition, ListOffsetsPartition requested) {
+        ErrorCode now = partition.view().checkLeader(requested.currentLeaderEpoch());
+        if (now != ErrorCode.NONE) {
+            // The leadership changed or the log was closed during the read.
+            return now;
         }
+        LOG.log(System.Logger.Level.ERROR, "Cannot look up an offset of " + partition + ": " + Stages.cause(failure));
+        return ErrorCode.KAFKA_STORAGE_ERROR;
+    }
+
+    private static CompletionStage<Result> failed(ErrorCode error) {
+        return CompletableFuture.completedFuture(Result.failed(error));
     }
 }

@@ -1,5 +1,11 @@
 package io.rowlock.broker.api.offsets;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.Optional;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.remote.RemoteRange;
+import io.rowlock.broker.partition.remote.TimestampLookup;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.TimestampOffset;
@@ -13,11 +19,11 @@ enum OffsetSpecKind {
     EARLIEST(-2, 1),
     /** KIP-734. */
     MAX_TIMESTAMP(-3, 7),
-    /** KIP-405: without tiers everything is local. */
+    /** KIP-405. */
     EARLIEST_LOCAL(-4, 8),
-    /** KIP-1005: without tiers there is none. */
+    /** KIP-1005. */
     LATEST_TIERED(-5, 9),
-    /** KIP-1023: without tiers there is none. */
+    /** KIP-1023. */
     EARLIEST_PENDING_UPLOAD(-6, 11),
     BY_TIME(0, 1);
 
@@ -49,29 +55,41 @@ enum OffsetSpecKind {
         return this == BY_TIME || this == MAX_TIMESTAMP;
     }
 
-    /** Looks up the offset in the leader's view. Blocks if {@link #readsRecords} is true. */
-    Result lookUp(PartitionView view, long timestamp, boolean readCommitted) throws IOException {
+    /** Looks up the offset in the leader's view. Blocks on the disk if {@link #readsRecords} is true. */
+    CompletionStage<Result> lookUp(Partition partition, PartitionView view, long timestamp, boolean readCommitted) {
         LogSnapshot log = view.leaderLog();
         long visibleEnd = readCommitted ? view.lastStableOffset() : view.highWatermark();
         // A new leader does not know the previous leader's high watermark yet (KIP-207).
         boolean endIsKnown = view.highWatermark() >= view.epochStartOffset();
+        Result localStart = Result.at(-1, log.startOffset(), log.epochOf(log.startOffset()));
+        boolean tiered = partition.settings().remote().tiered();
         return switch (this) {
-            case LATEST ->
-                endIsKnown
-                        ? Result.at(-1, visibleEnd, log.latestEpoch())
-                        : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
-            case EARLIEST, EARLIEST_LOCAL -> Result.at(-1, log.startOffset(), log.epochOf(log.startOffset()));
-            case LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> Result.NOTHING;
-            case MAX_TIMESTAMP -> found(log.maxTimestampOffset(visibleEnd), endIsKnown);
-            case BY_TIME -> found(log.offsetForTimestamp(timestamp, visibleEnd), endIsKnown);
+            case MAX_TIMESTAMP -> TimestampLookup.latest(partition, log, visibleEnd).thenApply(record -> found(record, endIsKnown));
+            case BY_TIME -> TimestampLookup.firstAtOrAfter(partition, log, timestamp, visibleEnd).thenApply(record -> found(record, endIsKnown));
+            case LATEST -> CompletableFuture.completedFuture(endIsKnown ? Result.at(-1, visibleEnd, log.latestEpoch()) : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE));
+            case EARLIEST_LOCAL -> CompletableFuture.completedFuture(localStart);
+            case EARLIEST, LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> CompletableFuture.completedFuture(
+                    tiered ? inBucket(partition.remote().range(partition, log), log, localStart) : this == EARLIEST ? localStart : Result.NOTHING);
         };
     }
 
-    private static Result found(@Nullable TimestampOffset found, boolean endIsKnown) {
-        if (found != null) {
-            return Result.at(found.timestamp(), found.offset(), found.leaderEpoch());
+    private Result inBucket(RemoteRange remote, LogSnapshot log, Result localStart) {
+        if (!remote.known()) {
+            return Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
         }
-        return endIsKnown ? Result.NOTHING : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE);
+        if (this == EARLIEST) {
+            return remote.start() < log.startOffset() ? Result.at(-1, remote.start(), remote.startEpoch()) : localStart;
+        }
+        if (remote.uploadedEnd() < 0) {
+            return Result.NOTHING;
+        }
+        long next = Math.max(remote.uploadedEnd(), log.startOffset());
+        return this == LATEST_TIERED ? Result.at(-1, remote.uploadedEnd() - 1, remote.uploadedEpoch()) : Result.at(-1, next, log.epochOf(next));
+    }
+
+    private static Result found(Optional<TimestampOffset> found, boolean endIsKnown) {
+        return found.map(record -> Result.at(record.timestamp(), record.offset(), record.leaderEpoch()))
+                .orElse(endIsKnown ? Result.NOTHING : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE));
     }
 
     /** The result of a lookup. The numbers are -1 if nothing was found. */

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.sharefetch;
 
+import io.rowlock.ports.async.Stages;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.sharefetch.ShareSession.Member;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * when it has records or an error, or when its wait has passed. Confined to the connection's event loop, except where noted.
  */
 final class DelayedShareFetch implements ShareFetcher {
+
+    /** How long a turn waits for the bucket, before the fetch's other partitions get theirs. */
+    private static final Duration DOWNLOAD_WAIT = Duration.ofMillis(50);
     static final byte RECORD_LIMIT = 1;
 
     /** The outcome for one partition. The response takes over the reference of {@code records}. */
@@ -196,11 +200,11 @@ final class DelayedShareFetch implements ShareFetcher {
         boolean first = delivering.isEmpty();
         requests.partitions().readers().execute(() -> {
             ErrorCode error = read.run(maxBytes, first);
-            context.execute(() -> {
+            context.execute(() -> Stages.atMost(read.download().toCompletableFuture(), DOWNLOAD_WAIT, context.scheduler()).thenRun(() -> context.execute(() -> {
                 reading = false;
                 onRead(partition, read, error);
                 takeTurns();
-            });
+            })));
         });
     }
 

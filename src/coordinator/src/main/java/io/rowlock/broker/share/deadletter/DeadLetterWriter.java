@@ -187,7 +187,7 @@ public final class DeadLetterWriter {
 
     private static void fill(DeadLetterBatch batch, Job job) throws IOException {
         if (job.settings().copyRecord()) {
-            OriginalRecords.copy(job.source().view(), job.letters(), batch);
+            OriginalRecords.copy(job.source(), job.source().view(), job.letters(), batch);
             return;
         }
         for (DeadLetter letter : job.letters()) {

@@ -1,5 +1,7 @@
 package io.rowlock.broker.share.deadletter;
 
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.remote.RemoteRead;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.share.records.DeadLetter;
@@ -17,20 +19,21 @@ final class OriginalRecords {
     private static final System.Logger LOG = System.getLogger(OriginalRecords.class.getName());
     private static final long DECOMPRESSED_BYTES_MAX = 128 << 20;
 
-    private final PartitionView view;
+    private final Partition partition;
+ private final PartitionView view;
     private final List<DeadLetter> letters;
     private final DeadLetterBatch target;
     private boolean full;
 
-    private OriginalRecords(PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) {
+    private OriginalRecords(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) { this.partition = partition;
         this.view = view;
         this.letters = letters;
         this.target = target;
     }
 
     /** Adds the first letters, as many as fit. A record that has left the log or cannot be decoded gets only headers. */
-    static void copy(PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) throws IOException {
-        OriginalRecords originals = new OriginalRecords(view, letters, target);
+    static void copy(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) throws IOException {
+        OriginalRecords originals = new OriginalRecords(partition, view, letters, target);
         while (originals.nextOffset() != Long.MAX_VALUE) {
             originals.copyNextBatch();
         }
@@ -43,9 +46,23 @@ final class OriginalRecords {
                 : letters.get(target.count()).offset();
     }
 
+    /** Fails while the bucket's record is not downloaded, so that the letter is not written without it. */
+    private ReadResult read(long offset) throws IOException {
+        if (partition.isEvicted(view.leaderLog(), offset)) {
+            RemoteRead read = partition.remote().read(partition, offset, 1, true, false);
+            if (read instanceof RemoteRead.Found found) {
+                return found.slice();
+            }
+            if (!(read instanceof RemoteRead.OutOfRange)) {
+                throw new IOException("the record at offset " + offset + " has not arrived from the bucket yet");
+            }
+        }
+        return view.leaderLog().read(offset, view.endOffset(), 1, true);
+    }
+
     private void copyNextBatch() throws IOException {
         long last = nextOffset();
-        if (view.leaderLog().read(last, view.endOffset(), 1, true) instanceof ReadResult.FetchSlice slice
+        if (read(last) instanceof ReadResult.FetchSlice slice
                 && slice.records().sizeInBytes() > 0) {
             try {
                 BatchScanner scanner = slice.records().batches();

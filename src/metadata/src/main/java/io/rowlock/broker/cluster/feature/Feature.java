@@ -29,7 +29,9 @@ public enum Feature {
     /** Kafka's feature. Level 1 allows streams groups (KIP-1071). */
     STREAMS_GROUPS("streams.version", 1),
     /** Level 1 allows cluster links and sealed topics. Release 80f7a89e would not keep their topics read-only. */
-    LINKS("rowlock.link.version", 1);
+    LINKS("rowlock.link.version", 1),
+    /** Level 1 allows uploads to a bucket, and tiered topics. Release 80f7a89e would report its local start as the log start. */
+    OBJECT_STORAGE("rowlock.object.storage.version", 1);
 
     private final String featureName;
     private final int maxLevel;

@@ -206,7 +206,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         }
         try {
             CleanableRange range = log.cleanable(
-                    logs.cleanedUntil(partition.key()), view.lastStableOffset(), clock.wallMillis(), config);
+                    logs.cleanedUntil(partition.key()), stableEnd(partition), clock.wallMillis(), config);
             return range.isDue(config) ? new Candidate(partition, range) : null;
         } catch (CompactionAbortedException e) {
             return null;
@@ -226,7 +226,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         CleanableRange range = CleanableLog.range(
                 input.view(),
                 logs.cleanedUntil(partition.key()),
-                log.compactableUntil(partition.view().lastStableOffset()),
+                log.compactableUntil(stableEnd(partition)),
                 clock.wallMillis(),
                 config);
         CleanerSettings now = settings.get();
@@ -290,5 +290,9 @@ public final class LogCleaner implements CompactionJob.Cleaner {
             // The job made no progress, so the same log would be picked again.
             scheduleCheck();
         }
+    }
+
+    private static long stableEnd(Partition partition) {
+        return Math.min(partition.view().lastStableOffset(), partition.remote().compactableEnd(partition));
     }
 }

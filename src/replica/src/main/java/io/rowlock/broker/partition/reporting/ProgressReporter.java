@@ -64,7 +64,7 @@ public final class ProgressReporter {
                 partition.key().topicId(),
                 partition.key().index(),
                 view.leaderEpoch(),
-                view.leaderLog().startOffset(),
+                partition.startOffset(view.leaderLog()),
                 view.highWatermark(),
                 view.epochStartOffset());
     }

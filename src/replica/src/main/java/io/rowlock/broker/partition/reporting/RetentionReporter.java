@@ -46,7 +46,7 @@ public final class RetentionReporter {
                     partition.key().topicId(),
                     partition.key().index(),
                     view.leaderEpoch(),
-                    log.startOffset(),
+                    partition.startOffset(log),
                     log.segmentCount(),
                     log.sizeInBytes(),
                     log.firstSegmentOffset(),

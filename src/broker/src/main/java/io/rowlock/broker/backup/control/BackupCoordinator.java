@@ -1,0 +1,192 @@
+package io.rowlock.broker.backup.control;
+
+import io.rowlock.broker.backup.spi.BackupSection;
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.state.BucketContext;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.cluster.backup.DeletedRecords;
+import java.time.Duration;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.broker.config.TieringConfigs;
+
+/**
+ * Publishes a manifest each interval, while this node is the active one with the lowest id. Thread-safe.
+ *
+ * <p>It needs no lease. A manifest counts once the metadata names it, and that change succeeds only on top of the manifest that it
+ * continues. Each round first looks for later manifests in the bucket, so a restored PostgreSQL forgets nothing.
+ */
+public final class BackupCoordinator {
+
+    private static final System.Logger LOG = System.getLogger(BackupCoordinator.class.getName());
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+    private final BucketContext node;
+    private final ManifestCache manifests;
+    private final ClusterAccess cluster;
+    private final ObjectCollector collector;
+    private final OutageLogger outage;
+
+    // Used by one stage at a time.
+    private @Nullable RecordBarrier barrier;
+    private ManifestId lastPublished = ManifestId.NONE;
+    private long problemStoredAtNanos;
+
+    public BackupCoordinator(BucketContext node, ManifestCache manifests, ClusterAccess cluster) {
+        this.node = node;
+        this.manifests = manifests;
+        this.cluster = cluster;
+        this.collector = new ObjectCollector(node);
+        this.outage = new OutageLogger(node.clock(), LOG, "The backup to " + node.store().location());
+        this.problemStoredAtNanos = node.clock().monotonicNanos();
+    }
+
+    public void start() {
+        Stages.call(() -> isDue(node.image()) ? publishNext() : CompletableFuture.<Void>completedFuture(null))
+                .exceptionallyCompose(failure -> report(failure).thenCompose(done -> node.pause(node.within(RETRY_DELAY))))
+                .thenCompose(done -> node.pause(node.within(CHECK_INTERVAL)))
+                .thenRun(this::start);
+    }
+
+    private boolean isDue(MetadataImage image) {
+        int lowest = image.nodes().stream().filter(NodeInfo::isActive).mapToInt(NodeInfo::id).min().orElse(-1);
+        BackupState state = BackupState.in(image);
+        return lowest == cluster.nodeId()
+                && FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE)
+                && (state.timeline() != ProducerIdFloor.of(image)
+                        || Math.abs(node.clock().wallMillis() - state.manifest().startedAtMillis()) >= node.config().interval().toMillis());
+    }
+
+    private CompletionStage<Void> publishNext() {
+        long startedAt = node.clock().wallMillis();
+        MetadataImage image = node.image();
+        long timeline = ProducerIdFloor.of(image);
+        BackupState state = BackupState.in(image);
+        return node.run(node.config().pools().control(), () -> newestManifest(image))
+                .thenCompose(base -> base.id().equals(state.manifest()) && state.timeline() == timeline
+                        ? CompletableFuture.completedFuture(base)
+                        : publish(state.manifest(), timeline, base, "").thenApply(done -> base))
+                .thenCompose(base -> barrierFor(base)
+                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting, startedAt).run())
+                        .thenCompose(result -> publish(base.id(), timeline, result.manifest(), result.problem()).thenRun(() -> onPublished(result))));
+    }
+
+    private Manifest newestManifest(MetadataImage image) throws IOException {
+        ManifestId stored = BackupState.in(image).manifest();
+        Bucket bucket = node.bucket();
+        List<ManifestId> found = bucket.manifests(stored.number());
+        if (found.isEmpty()) {
+            return replaceMissing(image, stored);
+        }
+        ManifestId newest = found.get(found.size() - 1);
+        ManifestId chosen = newest.number() == stored.number() && found.contains(stored) ? stored : newest;
+        Manifest known = manifests.last();
+        return known.id().equals(chosen) ? known : bucket.readManifest(chosen);
+    }
+
+    /** Continues from an earlier manifest, or starts in an empty bucket. */
+    private Manifest replaceMissing(MetadataImage image, ManifestId stored) throws IOException {
+        Bucket bucket = node.bucket();
+        List<ManifestId> earlier = stored.number() == 0 ? List.of() : bucket.manifests(0);
+        if (earlier.isEmpty() && stored.number() > 0 && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()))) {
+            throw new IOException("the bucket has nothing below " + bucket.keys().root() + ", but tiered topics need their records from there."
+                    + " Correct rowlock.object-storage.url, or copy those objects to it");
+        }
+        Manifest source = earlier.isEmpty() ? Manifest.empty(image.clusterId()) : bucket.readManifest(earlier.get(earlier.size() - 1));
+        // Its time makes the next manifest due at once, also after a failure.
+        ManifestId id = new ManifestId(stored.number() + 1, node.clock().wallMillis() - node.config().interval().toMillis(), node.nonce());
+        Manifest first = new Manifest(image.clusterId(), id, source.recoverableAtMillis(), source.sections(), source.partitions());
+        bucket.write(first);
+        return first;
+    }
+
+    /** Keeps a barrier that the last manifest has not passed, because under a steady backlog no new one would ever be passed. */
+    private CompletionStage<RecordBarrier> barrierFor(Manifest base) {
+        RecordBarrier waiting = barrier;
+        if (waiting != null && base.id().equals(lastPublished) && base.recoverableAtMillis() < waiting.readAtMillis()) {
+            return CompletableFuture.completedFuture(waiting);
+        }
+        long readAt = node.clock().wallMillis();
+        return node.run(node.config().pools().control(), this::readPrecedingSections)
+                .thenCompose(sections -> cluster.catchUp().get().thenApply(current -> {
+                    RecordBarrier next = new RecordBarrier(readAt, sections, node.image());
+                    barrier = next;
+                    return next;
+                }));
+    }
+
+    private Map<String, byte[]> readPrecedingSections() throws IOException {
+        Map<String, byte[]> sections = new HashMap<>();
+        for (BackupSection section : node.config().sections()) {
+            if (section.precedesRecords()) {
+                sections.put(section.name(), section.read(node.image()));
+            }
+        }
+        return sections;
+    }
+
+    private CompletionStage<Void> publish(ManifestId expected, long timeline, Manifest manifest, String problem) {
+        MetadataImage image = node.image();
+        List<PartitionId> deleted = image.entries().get(DeletedRecords.STORED).keySet().stream().filter(id -> image.topic(id.topicId()) == null).toList();
+        BackupState next = new BackupState(manifest.id(), timeline, manifest.recoverableAtMillis(), manifest.bytes(), "", "").withProblem(node.store().location(), problem);
+        return cluster.update(entries -> {
+                    ManifestId stored = entries.get(BackupState.STORED).manifest();
+                    boolean follows = (stored.equals(expected) || stored.equals(manifest.id())) && entries.get(ProducerIdFloor.STORED) == timeline;
+                    if (follows) {
+                        next.storeIn(entries);
+                        DeletedRecords.remove(entries, deleted);
+                    }
+                    return follows;
+                })
+                .thenAccept(published -> {
+                    if (!published) {
+                        throw new IllegalStateException("another node has published a manifest meanwhile");
+                    }
+                });
+    }
+
+    private void onPublished(ManifestRound.Result result) {
+        lastPublished = result.manifest().id();
+        if (result.problem().isEmpty()) {
+            outage.succeeded();
+        } else {
+            outage.failed(new IOException(result.problem()));
+        }
+        collector.startIfDue(lastPublished);
+    }
+
+    /** Stores the failure for the SQL view, at most once in an interval. Never fails. */
+    private CompletionStage<Boolean> report(Throwable failure) {
+        outage.failed(failure);
+        long now = node.clock().monotonicNanos();
+        if (!BackupState.in(node.image()).problem().isEmpty() && now - problemStoredAtNanos < node.config().interval().toNanos()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        problemStoredAtNanos = now;
+        return cluster.update(entries -> {
+                    entries.get(BackupState.STORED).withProblem(node.store().location(), OutageLogger.reason(failure)).storeIn(entries);
+                    return true;
+                })
+                .exceptionally(unstored -> {
+                    LOG.log(System.Logger.Level.DEBUG, "Cannot store the backup's problem", unstored);
+                    return false;
+                });
+    }
+}

@@ -1,0 +1,150 @@
+package io.rowlock.broker.backup.control;
+
+import io.rowlock.protocol.ApiKey;
+import java.util.ArrayList;
+import io.rowlock.protocol.message.BackupPartitionsRequest;
+import io.rowlock.protocol.message.BackupPartitionsResponse;
+import io.rowlock.broker.backup.spi.BackupSection;
+import io.rowlock.broker.backup.state.BucketContext;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.backup.format.ObjectId;
+import java.util.Objects;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import java.util.Set;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
+
+/** Collects the next manifest from the leaders, and writes it to the bucket. Its stages run one after the other. */
+final class ManifestRound {
+
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration FIRST_POLL = Duration.ofMillis(50);
+    private static final Duration POLL_MAX = Duration.ofSeconds(2);
+
+    /** After this time, or one interval, a manifest lists what there is. */
+    private static final Duration FLUSH_TIME_MAX = Duration.ofMinutes(1);
+
+    /** @param problem why the offsets stay as they were, or empty */
+    record Result(Manifest manifest, String problem) {}
+
+    private final BucketContext node;
+    private final ClusterAccess cluster;
+    private final Manifest base;
+    private final RecordBarrier barrier;
+    private final ManifestId id;
+    private final long deadlineNanos;
+    private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
+    private final Map<Integer, String> absences = new ConcurrentHashMap<>();
+
+    ManifestRound(BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier, long startedAtMillis) {
+        this.node = node;
+        this.cluster = cluster;
+        this.base = base;
+        this.barrier = barrier;
+        this.id = new ManifestId(base.id().number() + 1, startedAtMillis, node.nonce());
+        this.deadlineNanos = node.clock().monotonicNanos() + Math.min(FLUSH_TIME_MAX.toNanos(), node.config().interval().toNanos());
+    }
+
+    CompletionStage<Result> run() {
+        return poll(FIRST_POLL).thenCompose(done -> cluster.catchUp().get()).thenCompose(current -> node.run(node.config().pools().control(), this::write));
+    }
+
+    /** Queries the leaders until all have flushed. */
+    private CompletionStage<Void> poll(Duration pause) {
+        Set<Integer> leaders = new TreeSet<>();
+        for (TopicInfo topic : node.image().topics()) {
+            for (PartitionInfo info : topic.partitions()) {
+                UploadedPartition offer = offers.get(new PartitionId(topic.id(), info.index()));
+                if (offer == null || !offer.settled()) {
+                    leaders.add(info.leader());
+                }
+            }
+        }
+        if (leaders.isEmpty() || node.clock().monotonicNanos() - deadlineNanos > 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        leaders.remove(PartitionInfo.NO_LEADER);
+        Duration next = Duration.ofNanos(Math.min(2 * pause.toNanos(), node.within(POLL_MAX).toNanos()));
+        return Stages.forEach(leaders, this::query).thenCompose(done -> node.pause(pause)).thenCompose(over -> poll(next));
+    }
+
+    private CompletionStage<Boolean> query(int leader) {
+        BackupPartitionsRequest request = new BackupPartitionsRequest().setManifest(base.id().toString()).setFlush(id.nonce());
+        return cluster.peers().send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, REQUEST_TIMEOUT)
+                .exceptionally(failure -> new BackupPartitionsResponse().setProblem(OutageLogger.reason(failure)))
+                .thenApply(response -> {
+                    absences.compute(leader, (any, before) -> response.problem());
+                    response.partitions().forEach(this::add);
+                    return true;
+                });
+    }
+
+    /** A fenced leader may lack records that the manifest lists, and would drop them. */
+    private void add(UploadedPartition offer) {
+        PartitionId partition = new PartitionId(offer.topicId(), offer.index());
+        PartitionInfo info = node.image().partition(partition);
+        if (info != null && offer.leaderEpoch() >= info.leaderEpoch()) {
+            offers.put(partition, offer);
+        }
+    }
+
+    private Result write() throws IOException {
+        MetadataImage image = node.image();
+        Map<PartitionId, Manifest.Listing> listings = new HashMap<>();
+        List<String> behind = new ArrayList<>();
+        for (TopicInfo topic : image.topics()) {
+            for (PartitionInfo info : topic.partitions()) {
+                PartitionId partition = new PartitionId(topic.id(), info.index());
+                UploadedPartition offer = offers.get(partition);
+                PartitionIndex before = base.listing(partition).index();
+                byte[] offered = offer == null ? null : offer.listing();
+                PartitionIndex index = offered == null ? before : PartitionIndex.decode(offered);
+                if (!index.equals(PartitionIndex.EMPTY)) {
+                    listings.put(partition, new Manifest.Listing(index, before.tiered() && index.tiered() ? Math.min(before.recordsEnd(), index.recordsEnd()) : 0));
+                }
+                if (offer == null ? barrier.waitsFor(partition) : !barrier.isPassedBy(partition, offer, index)) {
+                    behind.add("partition " + topic.name() + "-" + info.index() + " is behind: " + cause(info, offer));
+                }
+            }
+        }
+        Manifest manifest = new Manifest(base.clusterId(), id, behind.isEmpty() ? barrier.readAtMillis() : base.recoverableAtMillis(), writeSections(image, behind.isEmpty()), listings);
+        node.bucket().write(manifest);
+        return new Result(manifest, behind.stream().sorted().findFirst().map(first -> first + (behind.size() > 1 ? " (and " + (behind.size() - 1) + " more)" : "")).orElse(""));
+    }
+
+    private String cause(PartitionInfo info, @Nullable UploadedPartition offer) {
+        if (offer != null) {
+            return Objects.requireNonNullElse(offer.problem(), "its upload is under way, or waits for an open transaction");
+        }
+        return info.leader() < 0 ? "it has no leader" : "node " + info.leader() + " does not report it: " + absences.getOrDefault(info.leader(), "it does not lead it yet");
+    }
+
+    private Map<String, ObjectId> writeSections(MetadataImage image, boolean barrierPassed) throws IOException {
+        Map<String, ObjectId> sections = new TreeMap<>(base.sections());
+        for (BackupSection section : node.config().sections()) {
+            byte[] content = !section.precedesRecords() ? section.read(image) : barrierPassed ? barrier.sections().get(section.name()) : null;
+            ObjectId stored = sections.get(section.name());
+            if (content != null && (stored == null || !stored.hasContent(content))) {
+                sections.put(section.name(), node.bucket().writeSection(section.name(), content, id.number(), node.nonce()));
+            }
+        }
+        return sections;
+    }
+}

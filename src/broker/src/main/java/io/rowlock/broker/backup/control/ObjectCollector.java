@@ -1,0 +1,158 @@
+package io.rowlock.broker.backup.control;
+
+import java.util.ArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.state.BucketContext;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import io.rowlock.broker.backup.format.DamagedObjectException;
+import io.rowlock.broker.backup.format.ExtentTree;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import java.util.Map;
+import io.rowlock.broker.backup.format.ObjectId;
+import io.rowlock.broker.backup.format.ObjectKeys;
+import io.rowlock.ports.objects.ObjectStore;
+import java.util.Optional;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import java.util.Set;
+
+/**
+ * Deletes expired manifests, and the objects that no remaining one lists. Thread-safe.
+ *
+ * <p>It reads only the oldest manifest that stays. A later one lists either objects of that manifest, or new ones, and those are at most
+ * {@link ObjectId#GENERATIONS_MAX} generations older. So a second collector on another node is harmless too.
+ */
+final class ObjectCollector {
+
+    private static final System.Logger LOG = System.getLogger(ObjectCollector.class.getName());
+    private static final int RUNS_PER_RETENTION = 4;
+
+    private final BucketContext node;
+    private final OutageLogger outage;
+    private final AtomicBoolean running = new AtomicBoolean();
+    private volatile long dueAtNanos;
+
+    ObjectCollector(BucketContext node) {
+        this.node = node;
+        this.outage = new OutageLogger(node.clock(), LOG, "Deleting expired objects from the bucket");
+        this.dueAtNanos = node.clock().monotonicNanos();
+    }
+
+    void startIfDue(ManifestId published) {
+        if (node.clock().monotonicNanos() - dueAtNanos < 0 || !running.compareAndSet(false, true)) {
+            return;
+        }
+        node.run(node.config().pools().control(), () -> new Sweep(node.bucket()).run(published)).whenComplete((deleted, failure) -> {
+            if (failure == null) {
+                outage.succeeded();
+                LOG.log(System.Logger.Level.DEBUG, "Deleted {0} objects from the bucket", deleted);
+                dueAtNanos = node.clock().monotonicNanos() + node.config().retention().toNanos() / RUNS_PER_RETENTION;
+            } else {
+                outage.failed(failure);
+            }
+            running.set(false);
+        });
+    }
+
+    private final class Sweep {
+        private final Bucket bucket;
+        private final ObjectKeys keys;
+        private final List<String> doomed = new ArrayList<>();
+        private long deleted;
+
+        Sweep(Bucket bucket) {
+            this.bucket = bucket;
+            this.keys = bucket.keys();
+        }
+
+        long run(ManifestId published) throws IOException {
+            List<ManifestId> all = bucket.manifests(0);
+            Map<Long, Long> twins = all.stream().collect(Collectors.groupingBy(ManifestId::number, Collectors.counting()));
+            long expiredAt = node.clock().wallMillis() - node.config().retention().toMillis();
+            // Of several manifests with one number, nothing tells which was published.
+            Optional<ManifestId> oldest = all.stream()
+                    .filter(id -> id.number() < published.number() - 1 && id.startedAtMillis() <= expiredAt && twins.getOrDefault(id.number(), 0L) == 1)
+                    .max(Comparator.naturalOrder());
+            if (oldest.isEmpty()) {
+                return 0;
+            }
+            Manifest kept = bucket.readManifest(oldest.get());
+            for (ManifestId id : all) {
+                if (id.number() < kept.id().number()) {
+                    delete(keys.manifest(id));
+                }
+            }
+            flush();
+            sweepSections(kept);
+            sweepPartitions(kept);
+            flush();
+            return deleted;
+        }
+
+        private static boolean isTooOld(long generation, Manifest kept) {
+            return generation < kept.id().number() - ObjectId.GENERATIONS_MAX;
+        }
+
+        private void sweepSections(Manifest kept) throws IOException {
+            Set<String> listed = kept.sections().entrySet().stream().map(each -> keys.section(each.getKey(), each.getValue())).collect(Collectors.toSet());
+            bucket.forEachKey(keys.sections(), "", key -> {
+                if (isTooOld(ObjectKeys.generationOfSection(key), kept) && !listed.contains(key)) {
+                    delete(key);
+                }
+            });
+        }
+
+        /** Counts first, so that it reads no page of a partition that has no unlisted object. */
+        private void sweepPartitions(Manifest kept) throws IOException {
+            Map<PartitionId, Long> counts = new LinkedHashMap<>();
+            bucket.forEachKey(keys.partitions(), "", key -> {
+                ObjectKeys.ExtentKey parsed = ObjectKeys.parseExtent(key);
+                if (parsed != null && parsed.generation() <= kept.id().number()) {
+                    counts.merge(parsed.partition(), 1L, Long::sum);
+                }
+            });
+            for (Map.Entry<PartitionId, Long> each : counts.entrySet()) {
+                PartitionIndex index = kept.listing(each.getKey()).index();
+                if (each.getValue() > index.objects()) {
+                    sweep(each.getKey(), index, kept);
+                }
+            }
+        }
+
+        private void sweep(PartitionId partition, PartitionIndex index, Manifest kept) throws IOException {
+            ExtentTree tree = new ExtentTree(bucket, partition);
+            try {
+                bucket.forEachKey(keys.partition(partition), "", key -> {
+                    ObjectKeys.ExtentKey parsed = ObjectKeys.parseExtent(key);
+                    if (parsed != null && isTooOld(parsed.generation(), kept) && !tree.lists(index, parsed.start(), key)) {
+                        delete(key);
+                    }
+                });
+            } catch (DamagedObjectException e) {
+                LOG.log(System.Logger.Level.WARNING, "Cannot delete the expired objects of one partition: {0}", e.getMessage());
+            }
+        }
+
+        private void delete(String key) throws IOException {
+            doomed.add(key);
+            if (doomed.size() == ObjectStore.KEYS_MAX) {
+                flush();
+            }
+        }
+
+        private void flush() throws IOException {
+            if (!doomed.isEmpty()) {
+                bucket.store().delete(List.copyOf(doomed));
+                deleted += doomed.size();
+                doomed.clear();
+            }
+        }
+    }
+}

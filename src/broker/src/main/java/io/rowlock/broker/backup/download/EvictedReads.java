@@ -1,0 +1,175 @@
+package io.rowlock.broker.backup.download;
+
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.backup.format.ChunkFooter;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import io.rowlock.broker.backup.format.Extent;
+import io.rowlock.broker.backup.format.ExtentTree;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.log.ReadResult;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.broker.partition.remote.RemoteRead;
+import java.util.Set;
+
+/** Serves evicted records from the {@link BlockCache}, and fills it in the background. Thread-safe. */
+final class EvictedReads {
+
+    private static final System.Logger LOG = System.getLogger(EvictedReads.class.getName());
+    private static final Duration FAILURE_DELAY = Duration.ofMillis(500);
+    private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(20);
+
+    /** One partition's readers leave threads for the others. */
+    private static final int DOWNLOADS_PER_PARTITION = 4;
+
+    private static final int FOOTERS_MAX = 256;
+
+    private record Position(PartitionId partition, long offset) {}
+
+    private final BucketContext node;
+    private final BlockCache cache;
+    private final OutageLogger outage;
+
+    // Guarded by this object's lock.
+    private final Map<PartitionId, Map<Long, CompletionStage<Void>>> downloads = new HashMap<>();
+    private final Set<Position> failed = new HashSet<>();
+    private final Map<Extent, ChunkFooter> footers = new LinkedHashMap<>();
+
+    EvictedReads(BucketContext node, BlockCache cache) {
+        this.node = node;
+        this.cache = cache;
+        this.outage = new OutageLogger(node.clock(), LOG, "Reading evicted records");
+    }
+
+    /** Frees what idle readers have left, from now on. */
+    void start() {
+        node.run(node.config().pools().downloads(), () -> {
+                    cache.prepare();
+                    cache.dropIdle();
+                    synchronized (this) {
+                        failed.clear();
+                    }
+                    return true;
+                })
+                .exceptionally(failure -> {
+                    LOG.log(System.Logger.Level.WARNING, "Cannot clean up the cache of evicted records: {0}", OutageLogger.reason(failure));
+                    return false;
+                })
+                .thenCompose(done -> node.pause(UPKEEP_INTERVAL))
+                .thenRun(this::start);
+    }
+
+    /** @param offset one that the index has */
+    RemoteRead read(PartitionId partition, PartitionIndex index, long offset, long localStart, int maxBytes, boolean atLeastOneBatch, boolean committed) {
+        CachedBlock block = cache.find(partition, offset);
+        ReadResult.FetchSlice slice = null;
+        try {
+            slice = block != null && block.belongsTo(index) ? block.read(offset, localStart, maxBytes, atLeastOneBatch, committed) : null;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.WARNING, "Cannot read a cached block, and downloading it again: {0}", e.getMessage());
+        }
+        if (block == null || slice == null) {
+            Optional.ofNullable(block).ifPresent(cache::remove);
+            return await(partition, index, offset);
+        }
+        for (long next : cache.hasRoomToReadAhead() ? block.following : List.<Long>of()) {
+            if (next < Math.min(localStart, index.recordsEnd()) && cache.find(partition, next) == null) {
+                readAhead(partition, index, next);
+            }
+        }
+        return new RemoteRead.Found(slice);
+    }
+
+    /** Each failed download gives one reader an error, and the next read tries again. */
+    private synchronized RemoteRead await(PartitionId partition, PartitionIndex index, long offset) {
+        return failed.remove(new Position(partition, offset)) ? new RemoteRead.Unavailable() : new RemoteRead.Pending(download(partition, index, offset));
+    }
+
+    private synchronized void readAhead(PartitionId partition, PartitionIndex index, long offset) {
+        if (downloads.getOrDefault(partition, Map.of()).size() < DOWNLOADS_PER_PARTITION - 1 && !failed.contains(new Position(partition, offset))) {
+            download(partition, index, offset);
+        }
+    }
+
+    private CompletionStage<Void> download(PartitionId partition, PartitionIndex index, long offset) {
+        Map<Long, CompletionStage<Void>> running = downloads.computeIfAbsent(partition, id -> new LinkedHashMap<>());
+        if (running.containsKey(offset) || running.size() >= DOWNLOADS_PER_PARTITION) {
+            return running.getOrDefault(offset, running.values().iterator().next());
+        }
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        running.put(offset, done);
+        node.run(node.config().pools().downloads(), () -> load(partition, index, offset))
+                .exceptionallyCompose(failure -> {
+                    synchronized (this) {
+                        outage.failed(failure);
+                    }
+                    return node.pause(FAILURE_DELAY).thenApply(over -> false);
+                })
+                .thenAccept(loaded -> {
+                    onDownloadEnded(new Position(partition, offset), loaded);
+                    done.complete(null);
+                });
+        return done;
+    }
+
+    private synchronized void onDownloadEnded(Position position, boolean loaded) {
+        downloads.computeIfPresent(position.partition(), (id, running) -> {
+            running.remove(position.offset());
+            return running.isEmpty() ? null : running;
+        });
+        if (loaded) {
+            outage.succeeded();
+        } else {
+            failed.add(position);
+        }
+    }
+
+    private boolean load(PartitionId partition, PartitionIndex index, long offset) throws IOException {
+        Bucket bucket = node.bucket();
+        ExtentTree tree = new ExtentTree(bucket, partition);
+        for (long from = offset; ; ) {
+            Extent chunk = tree.chunkAt(index, from);
+            if (chunk == null) {
+                throw new IOException("the bucket has no record at or after offset " + offset + " of partition " + partition);
+            }
+            ChunkFooter footer = footer(bucket, partition, chunk);
+            ChunkFooter.Block block = Objects.requireNonNull(footer.blockAt(from));
+            ByteBuf batches = bucket.readBlock(partition, chunk, block);
+            if (batches.isReadable()) {
+                cache.add(partition, Math.min(offset, new RecordBatch(batches, 0).baseOffset()), batches, footer, chunk.end());
+                return true;
+            }
+            from = chunk.end();
+        }
+    }
+
+    private ChunkFooter footer(Bucket bucket, PartitionId partition, Extent chunk) throws IOException {
+        synchronized (this) {
+            ChunkFooter known = footers.get(chunk);
+            if (known != null) {
+                return known;
+            }
+        }
+        ChunkFooter footer = bucket.readFooter(partition, chunk);
+        synchronized (this) {
+            if (footers.size() >= FOOTERS_MAX) {
+                footers.remove(footers.keySet().iterator().next());
+            }
+            footers.put(chunk, footer);
+        }
+        return footer;
+    }
+}

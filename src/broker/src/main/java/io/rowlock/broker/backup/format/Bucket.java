@@ -1,0 +1,181 @@
+package io.rowlock.broker.backup.format;
+
+import java.util.ArrayList;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.ports.objects.ObjectStore;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.protocol.record.RecordBatch;
+import io.netty.buffer.Unpooled;
+import java.nio.file.NoSuchFileException;
+
+/**
+ * Reads and writes the objects of one cluster, and verifies every byte that it returns. Thread-safe. Every call blocks, and throws
+ * {@link DamagedObjectException} if an object is missing or fails its checksum.
+ */
+public final class Bucket {
+
+    static final String BAD_CHECKSUM = "fails its checksum";
+
+    /** The limit for a manifest or a section. */
+    public static final int OBJECT_BYTES_MAX = 1 << 30;
+
+    /** Receives the keys of a listing. */
+    public interface KeyVisitor {
+        void visit(String key) throws IOException;
+    }
+
+    private final ObjectStore store;
+    private final ObjectKeys keys;
+
+    public Bucket(ObjectStore store, String clusterId) {
+        this.store = store;
+        this.keys = new ObjectKeys(clusterId);
+    }
+
+    public ObjectStore store() {
+        return store;
+    }
+
+    public ObjectKeys keys() {
+        return keys;
+    }
+
+    /** The clusters that have objects in the store. It takes one request for each. */
+    public static List<String> clusters(ObjectStore store) throws IOException {
+        List<String> found = new ArrayList<>();
+        String after = "cluster-";
+        while (true) {
+            List<String> page = store.list("", after);
+            String cluster = page.isEmpty() ? null : ObjectKeys.clusterOf(page.get(0));
+            if (cluster == null) {
+                return found;
+            }
+            found.add(cluster);
+            after = new ObjectKeys(cluster).root() + "~";
+        }
+    }
+
+    /** Visits the keys with a prefix that sort after {@code after}, in order. */
+    public void forEachKey(String prefix, String after, KeyVisitor visitor) throws IOException {
+        for (String last = after; ; ) {
+            List<String> page = store.list(prefix, last);
+            for (String key : page) {
+                visitor.visit(key);
+                last = key;
+            }
+            if (page.size() < ObjectStore.KEYS_MAX) {
+                return;
+            }
+        }
+    }
+
+    /** The manifests from that number on, in order. */
+    public List<ManifestId> manifests(long fromNumber) throws IOException {
+        List<ManifestId> found = new ArrayList<>();
+        forEachKey(keys.manifests(), keys.manifests() + String.format(Locale.ROOT, "%012d", fromNumber), key -> {
+            ManifestId id = ManifestId.parse(key.substring(keys.manifests().length()));
+            if (id != null) {
+                found.add(id);
+            }
+        });
+        return found;
+    }
+
+    public Manifest readManifest(ManifestId id) throws IOException {
+        String key = keys.manifest(id);
+        byte[] bytes = get(key, 0, OBJECT_BYTES_MAX);
+        Manifest manifest;
+        try {
+            manifest = Manifest.decode(bytes);
+        } catch (IOException e) {
+            throw damaged(key, String.valueOf(e.getMessage()));
+        }
+        if (!manifest.id().equals(id) || !manifest.clusterId().equals(keys.clusterId())) {
+            throw damaged(key, "has the content of manifest " + manifest.id() + " of cluster " + manifest.clusterId());
+        }
+        return manifest;
+    }
+
+    public void write(Manifest manifest) throws IOException {
+        store.put(keys.manifest(manifest.id()), List.of(manifest.encode()));
+    }
+
+    public byte[] readSection(String name, ObjectId object) throws IOException {
+        return readChecked(keys.section(name, object), object);
+    }
+
+    /** @param name lowercase letters */
+    public ObjectId writeSection(String name, byte[] content, long generation, long nonce) throws IOException {
+        ObjectId object = idOf(content, generation, nonce);
+        store.put(keys.section(name, object), List.of(content));
+        return object;
+    }
+
+    private static ObjectId idOf(byte[] content, long generation, long nonce) {
+        return new ObjectId(generation, nonce, content.length, content.length, Encoding.crc(content));
+    }
+
+    public List<Extent> readPage(PartitionId partition, Extent page) throws IOException {
+        return Encoding.decode(readChecked(keys.extent(partition, page), page.object()), in -> Encoding.readList(Extent::read, in));
+    }
+
+    /** @param children consecutive, and of one level */
+    Extent writePage(PartitionId partition, List<Extent> children, long generation, long nonce) throws IOException {
+        byte[] content = Encoding.encode(children, (all, out) -> Encoding.writeList(all, Extent::write, out));
+        Extent page = new Extent(
+                children.get(0).level() + 1,
+                children.get(0).start(),
+                children.get(children.size() - 1).end(),
+                children.stream().mapToLong(Extent::bytes).sum(),
+                children.stream().mapToLong(Extent::maxTimestamp).max().orElseThrow(),
+                1 + children.stream().mapToLong(Extent::objects).sum(),
+                idOf(content, generation, nonce));
+        store.put(keys.extent(partition, page), List.of(content));
+        return page;
+    }
+
+    public ChunkFooter readFooter(PartitionId partition, Extent chunk) throws IOException {
+        return Encoding.decode(readChecked(keys.extent(partition, chunk), chunk.object()), ChunkFooter::read);
+    }
+
+    /** Returns the block's batches below the chunk's end. */
+    public ByteBuf readBlock(PartitionId partition, Extent chunk, ChunkFooter.Block block) throws IOException {
+        ByteBuf batches = Unpooled.wrappedBuffer(readChecked(keys.extent(partition, chunk), block.position(), block.size(), block.crc()));
+        if (block.end() > chunk.end()) {
+            int at = 0;
+            while (new RecordBatch(batches, at).nextOffset() <= chunk.end()) {
+                at += new RecordBatch(batches, at).sizeInBytes();
+            }
+            batches.writerIndex(at);
+        }
+        return batches;
+    }
+
+    private byte[] readChecked(String key, ObjectId object) throws IOException {
+        return readChecked(key, object.size() - object.checkedBytes(), object.checkedBytes(), object.crc());
+    }
+
+    private byte[] readChecked(String key, int position, int length, int crc) throws IOException {
+        byte[] bytes = length == 0 ? new byte[0] : get(key, position, length);
+        if (bytes.length != length || Encoding.crc(bytes) != crc) {
+            throw damaged(key, BAD_CHECKSUM + " in the bytes from " + position + " to " + (position + length));
+        }
+        return bytes;
+    }
+
+    private byte[] get(String key, int position, int length) throws IOException {
+        try {
+            return store.get(key, position, length);
+        } catch (NoSuchFileException e) {
+            throw damaged(key, "is missing");
+        }
+    }
+
+    private DamagedObjectException damaged(String key, String problem) {
+        return new DamagedObjectException(store.location(), key, problem);
+    }
+}

@@ -1,0 +1,138 @@
+package io.rowlock.broker.backup.format;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.cluster.image.PartitionId;
+import java.util.function.Predicate;
+
+/** Searches and changes the {@link PartitionIndex} of one partition. It blocks if it needs a page. Not thread-safe. */
+public final class ExtentTree {
+
+    private static final int PAGE_EXTENTS = 16;
+
+    /** Receives extents. */
+    public interface Visitor {
+        void visit(Extent extent) throws IOException;
+    }
+
+    private final Bucket bucket;
+    private final PartitionId partition;
+
+    /** The last page of each level, so that a search in offset order reads each page once. */
+    private final Map<Integer, Map.Entry<Extent, List<Extent>>> recent = new HashMap<>();
+
+    public ExtentTree(Bucket bucket, PartitionId partition) {
+        this.bucket = bucket;
+        this.partition = partition;
+    }
+
+    private List<Extent> children(Extent page) throws IOException {
+        Map.Entry<Extent, List<Extent>> known = recent.get(page.level());
+        if (known == null || !known.getKey().equals(page)) {
+            known = Map.entry(page, bucket.readPage(partition, page));
+            recent.put(page.level(), known);
+        }
+        return known.getValue();
+    }
+
+    /** The first chunk that ends after the offset, or null. */
+    public @Nullable Extent chunkAt(PartitionIndex index, long offset) throws IOException {
+        return first(index.extents(), extent -> extent.end() > offset);
+    }
+
+    /** The first chunk that ends after the offset and has a timestamp as late, or null. */
+    public @Nullable Extent chunkWithTimestamp(PartitionIndex index, long offset, long timestamp) throws IOException {
+        return first(index.extents(), extent -> extent.end() > offset && extent.maxTimestamp() >= timestamp);
+    }
+
+    private @Nullable Extent first(List<Extent> extents, Predicate<Extent> test) throws IOException {
+        for (Extent extent : extents) {
+            Extent found = !test.test(extent) ? null : extent.isChunk() ? extent : first(children(extent), test);
+            if (found != null) {
+                return found;
+            }
+        }
+        return null;
+    }
+
+    /** Whether the index leads to the object with this key, whose range begins at {@code start}. */
+    public boolean lists(PartitionIndex index, long start, String key) throws IOException {
+        for (List<Extent> level = index.extents(); ; ) {
+            Extent extent = level.stream().filter(each -> each.start() <= start && start < each.end()).findFirst().orElse(null);
+            if (extent == null) {
+                return false;
+            }
+            boolean found = bucket.keys().extent(partition, extent).equals(key);
+            if (found || extent.isChunk()) {
+                return found;
+            }
+            level = children(extent);
+        }
+    }
+
+    /** Visits all pages and chunks in offset order, each page before its extents. */
+    public void forEach(List<Extent> extents, Visitor visitor) throws IOException {
+        for (Extent extent : extents) {
+            visitor.visit(extent);
+            if (!extent.isChunk()) {
+                forEach(children(extent), visitor);
+            }
+        }
+    }
+
+    /** Replaces each run of extents of one level with a page. */
+    public PartitionIndex fold(PartitionIndex index, long generation, LongSupplier nonces) throws IOException {
+        List<Extent> extents = new ArrayList<>(index.extents());
+        int run = 1;
+        for (int i = 1; i < extents.size() - 1; i++) {
+            if (extents.get(i).level() != extents.get(run).level()) {
+                run = i;
+            } else if (i - run + 1 == PAGE_EXTENTS) {
+                List<Extent> children = extents.subList(run, i + 1);
+                Extent page = bucket.writePage(partition, List.copyOf(children), generation, nonces.getAsLong());
+                children.clear();
+                extents.add(run, page);
+                return fold(index.withExtents(extents), generation, nonces);
+            }
+        }
+        return index;
+    }
+
+    /** Raises the log start offset, and drops the extents below it. */
+    public PartitionIndex dropBefore(PartitionIndex index, long offset) throws IOException {
+        if (offset <= index.start()) {
+            return index;
+        }
+        List<Extent> extents = new ArrayList<>(index.extents());
+        while (!extents.isEmpty() && (extents.get(0).end() <= offset || !extents.get(0).isChunk())) {
+            Extent first = extents.remove(0);
+            if (first.end() > offset) {
+                extents.addAll(0, children(first));
+            }
+        }
+        return extents.isEmpty()
+                ? PartitionIndex.startingAt(Math.max(offset, index.end()), index.tiered())
+                : new PartitionIndex(offset, index.end(), index.tiered(), index.epochs().truncateFromStart(offset), extents);
+    }
+
+    /** Drops the records from {@code offset} on, which is the start of a batch. */
+    public PartitionIndex truncate(PartitionIndex index, long offset) throws IOException {
+        List<Extent> extents = new ArrayList<>(offset <= index.start() ? List.of() : index.extents());
+        while (!extents.isEmpty()) {
+            Extent last = extents.remove(extents.size() - 1);
+            if (last.start() < offset && last.isChunk()) {
+                extents.add(last.endingAt(Math.min(offset, last.end())));
+                return new PartitionIndex(index.start(), offset, index.tiered(), index.epochs().truncateFromEnd(Math.min(offset, last.end())), extents);
+            }
+            if (last.start() < offset) {
+                extents.addAll(children(last));
+            }
+        }
+        return PartitionIndex.startingAt(offset, index.tiered());
+    }
+}

@@ -1,0 +1,103 @@
+package io.rowlock.broker.backup.format;
+
+import java.nio.ByteBuffer;
+import java.util.stream.Collectors;
+import java.io.IOException;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import java.util.Map;
+import java.util.Objects;
+import io.rowlock.broker.cluster.image.PartitionId;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+
+/**
+ * One recoverable state of a cluster.
+ *
+ * @param recoverableAtMillis the manifest has everything that was committed before this time. -1 until a backup is complete
+ * @param sections the state besides the records, by name
+ * @param partitions omits those that never had a record
+ */
+public record Manifest(
+        String clusterId, ManifestId id, long recoverableAtMillis, Map<String, ObjectId> sections, Map<PartitionId, Listing> partitions) {
+
+    private static final int FORMAT = 1;
+
+    /**
+     * @param evictableEnd replicas may evict the records below it. The preceding manifest lists them too, so every manifest with this
+     *     number does, whichever of them a restored PostgreSQL adopts
+     */
+    public record Listing(PartitionIndex index, long evictableEnd) {
+
+        public static final Listing NONE = new Listing(PartitionIndex.EMPTY, 0);
+    }
+
+    public Manifest {
+        sections = Map.copyOf(sections);
+        partitions = Map.copyOf(partitions);
+    }
+
+    /** The state before the first manifest. */
+    public static Manifest empty(String clusterId) {
+        return new Manifest(clusterId, ManifestId.NONE, -1, Map.of(), Map.of());
+    }
+
+    public Listing listing(PartitionId partition) {
+        return partitions.getOrDefault(partition, Listing.NONE);
+    }
+
+    public long bytes() {
+        return partitions.values().stream().mapToLong(listing -> listing.index().bytes()).sum();
+    }
+
+    /** The fields, followed by their CRC-32C. */
+    public byte[] encode() {
+        byte[] fields = Encoding.encode(this, Manifest::write);
+        return ByteBuffer.allocate(fields.length + Integer.BYTES).put(fields).putInt(Encoding.crc(fields)).array();
+    }
+
+    /** @throws IOException with a message that continues the name of the object */
+    public static Manifest decode(byte[] bytes) throws IOException {
+        int length = bytes.length - Integer.BYTES;
+        if (length < 0 || Encoding.crc(bytes, length) != ByteBuffer.wrap(bytes).getInt(length)) {
+            throw new IOException(Bucket.BAD_CHECKSUM);
+        }
+        return Encoding.decode(bytes, Manifest::read);
+    }
+
+    private void write(DataOutputStream out) throws IOException {
+        out.writeInt(FORMAT);
+        out.writeUTF(clusterId);
+        out.writeUTF(id.toString());
+        out.writeLong(recoverableAtMillis);
+        Encoding.writeList(new TreeMap<>(sections).entrySet(), (section, to) -> {
+            to.writeUTF(section.getKey());
+            section.getValue().write(to);
+        }, out);
+        Encoding.writeList(partitions.entrySet(), (each, to) -> {
+            to.writeLong(each.getKey().topicId().getMostSignificantBits());
+            to.writeLong(each.getKey().topicId().getLeastSignificantBits());
+            to.writeInt(each.getKey().index());
+            each.getValue().index().write(to);
+            to.writeLong(each.getValue().evictableEnd());
+        }, out);
+    }
+
+    private static Manifest read(DataInputStream in) throws IOException {
+        int format = in.readInt();
+        if (format != FORMAT) {
+            throw new IOException("has format " + format + ", which a later release has written");
+        }
+        return new Manifest(
+                in.readUTF(),
+                Objects.requireNonNull(ManifestId.parse(in.readUTF())),
+                in.readLong(),
+                readMap(from -> Map.entry(from.readUTF(), ObjectId.read(from)), in),
+                readMap(from -> Map.entry(new PartitionId(new UUID(from.readLong(), from.readLong()), from.readInt()), new Listing(PartitionIndex.read(from), from.readLong())), in));
+    }
+
+    private static <K, V> Map<K, V> readMap(Encoding.Reader<Map.Entry<K, V>> reader, DataInputStream in) throws IOException {
+        return Encoding.readList(reader, in).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+}

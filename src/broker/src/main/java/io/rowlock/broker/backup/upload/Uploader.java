@@ -1,0 +1,72 @@
+package io.rowlock.broker.backup.upload;
+
+import java.util.ArrayList;
+import io.rowlock.protocol.message.BackupPartitionsRequest;
+import io.rowlock.protocol.message.BackupPartitionsResponse;
+import java.util.function.BiConsumer;
+import io.rowlock.broker.backup.state.BucketContext;
+import java.util.concurrent.ConcurrentHashMap;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.state.ManifestCache;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.ReplicaManager;
+import java.util.Set;
+import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
+
+/** Runs the uploads of the partitions that this node leads. An idle partition causes no request. Thread-safe. */
+public final class Uploader {
+
+    /** How often it looks for partitions that have a full chunk. */
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final BucketContext node;
+    private final ManifestCache manifests;
+    private final Map<PartitionId, PartitionUpload> uploads = new ConcurrentHashMap<>();
+
+    public Uploader(BucketContext node, ManifestCache manifests) {
+        this.node = node;
+        this.manifests = manifests;
+    }
+
+    public void start(ReplicaManager partitions) {
+        node.pause(node.within(INTERVAL)).thenRun(() -> {
+            start(partitions);
+            forEachLed(partitions, (upload, view) -> upload.startIfDue());
+        });
+    }
+
+    private synchronized void forEachLed(ReplicaManager partitions, BiConsumer<PartitionUpload, PartitionView> action) {
+        Set<PartitionId> led = new HashSet<>();
+        partitions.all().forEach(partition -> {
+            PartitionView view = partition.view();
+            if (view.status() == PartitionView.Status.LEADING) {
+                led.add(partition.key().id());
+                action.accept(uploads.compute(partition.key().id(), (id, known) -> known != null && known.isFor(partition, view.leaderEpoch())
+                        ? known : new PartitionUpload(node, manifests, partition, view.leaderEpoch())), view);
+            }
+        });
+        uploads.keySet().retainAll(led);
+    }
+
+    /** Serves BackupPartitions. It visits every replica. */
+    public BackupPartitionsResponse offer(ReplicaManager partitions, BackupPartitionsRequest request) {
+        Manifest published = manifests.current();
+        if (published == null || !published.id().toString().equals(request.manifest())) {
+            return new BackupPartitionsResponse().setProblem(manifests.absence());
+        }
+        List<UploadedPartition> offers = new ArrayList<>();
+        forEachLed(partitions, (upload, view) -> offers.add(upload.offer(published, request.flush(), view)));
+        return new BackupPartitionsResponse().setPartitions(offers);
+    }
+
+    /** Whether the partition's whole log is being uploaded again, during which it must not be compacted. */
+    public boolean isRewriting(PartitionId id) {
+        PartitionUpload upload = uploads.get(id);
+        return upload != null && upload.isRewriting();
+    }
+}

@@ -1,0 +1,60 @@
+package io.rowlock.broker.cluster.backup;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.EntryKind;
+import java.util.List;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import java.util.Set;
+
+/**
+ * The newest manifest that the cluster has published.
+ *
+ * @param timeline the {@link ProducerIdFloor} at the publication. After a restore of PostgreSQL, the bucket may have newer manifests
+ * @param recoverableAtMillis a restore has everything that was committed before this time. -1 until a backup is complete
+ * @param bytes of the records that the manifest lists
+ * @param problem why the backup is behind, or empty
+ */
+public record BackupState(ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
+
+    /** The cluster has never had a bucket. */
+    public static final BackupState NONE = new BackupState(ManifestId.NONE, 0, -1, 0, "", "");
+
+    private static final List<String> KEY = List.of("latest");
+
+    /** {@code [latest] -> [manifest, timeline, recoverable at, bytes, location, problem]}. */
+    public static final EntryKind<BackupState> STORED = new EntryKind<>("backup", rows -> decode(rows.get(KEY)));
+
+    private static final int PROBLEM_LENGTH_MAX = 1_000;
+
+    private static BackupState decode(@Nullable List<String> row) {
+        return row == null ? NONE : new BackupState(
+                Objects.requireNonNull(ManifestId.parse(row.get(0))), Long.parseLong(row.get(1)), Long.parseLong(row.get(2)), Long.parseLong(row.get(3)), row.get(4), row.get(5));
+    }
+
+    public static BackupState in(MetadataImage image) {
+        return image.entries().get(STORED);
+    }
+
+    /** Whether a manifest has been published. */
+    public boolean exists() {
+        return manifest.number() > 0;
+    }
+
+    public BackupState withProblem(String where, String text) {
+        String shown = text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)).replace('\0', ' ');
+        return new BackupState(manifest, timeline, recoverableAtMillis, bytes, where, shown);
+    }
+
+    /** The value of the entry. */
+    public Map<List<String>, List<String>> rows() {
+        return Map.of(KEY, List.of(manifest.toString(), Long.toString(timeline), Long.toString(recoverableAtMillis), Long.toString(bytes), location, problem));
+    }
+
+    public void storeIn(EntryEditor entries) {
+        entries.update(STORED, rows(), Set.of());
+    }
+}

@@ -1,0 +1,51 @@
+package io.rowlock.broker.partition.remote;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.io.IOException;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import java.util.Optional;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.log.TimestampOffset;
+
+/**
+ * What partitions need to know about the bucket. No method waits for it. Thread-safe. The defaults are those of a node without a bucket,
+ * which cannot tell what other nodes have evicted.
+ */
+public interface RemoteLogs {
+
+    RemoteLogs NONE = new RemoteLogs() {};
+
+    /** For a tiered partition. */
+    default RemoteRange range(Partition partition, LogSnapshot log) {
+        return new RemoteRange(0, -1, log.startOffset() == 0, -1, -1, 0, 0);
+    }
+
+    /** Reads whole batches below the local start of a tiered partition. May block on the local disk. */
+    default RemoteRead read(Partition partition, long offset, int maxBytes, boolean atLeastOneBatch, boolean committed) {
+        return new RemoteRead.Unavailable();
+    }
+
+    /** The first record below {@code localStart} of a tiered partition that is at or after the timestamp. Fails within a few seconds. */
+    default CompletionStage<Optional<TimestampOffset>> offsetForTimestamp(Partition partition, long timestamp, long localStart) {
+        return CompletableFuture.failedFuture(new IOException("this node has no bucket"));
+    }
+
+    /** An upper bound of the timestamps below {@code localStart} of a tiered partition, or -1. */
+    default long maxTimestamp(Partition partition, long localStart) {
+        return -1;
+    }
+
+    /** Compaction must stay below this offset, or the bucket could miss a tombstone. */
+    default long compactableEnd(Partition partition) {
+        return Long.MAX_VALUE;
+    }
+
+    /**
+     * Whether an elected replica must not lead yet, because the bucket has records that it lacks. It then follows itself, receives those
+     * records, and is asked again through {@link Partition#reconsiderRole}. Called by the owner.
+     */
+    default boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions) {
+        return false;
+    }
+}
