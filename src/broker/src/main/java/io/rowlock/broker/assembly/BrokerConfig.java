@@ -43,7 +43,7 @@ public record BrokerConfig(
         return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, other, backup); }
 
     public BrokerConfig withBackup(@Nullable BackupConfig other) {
-        return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, journal, other);
+        return new BrokerConfig(nodeId, durability, diskReserveBytes, other == null ? settings : settings.withBucket(), eventLoops, users, journal, other);
     }
 
     /** The size of the pool that opens, closes and deletes logs. */

@@ -299,6 +299,7 @@ public final class BrokerConfigs {
         all.addAll(ReassignmentConfigs.ALL);
         all.addAll(ReplicationConfigs.ALL);
         all.addAll(SaslConfigs.ALL);
+        all.add(TieringConfigs.SYSTEM_ENABLE);
         all.addAll(TransactionConfigs.ALL);
         for (Setting topicSetting : TopicConfigs.all()) {
             List<BrokerName> names = topicSetting.brokerNames();

@@ -117,6 +117,17 @@ public final class BrokerSettings {
         return layers.booleanOf(AuthorizationConfigs.ALLOW_EVERYONE_IF_NO_ACL_FOUND);
     }
 
+    /** Returns these static settings for a node that has a bucket. */
+    public BrokerSettings withBucket() {
+        Map<String, String> values = new TreeMap<>(layers.valuesOf(SettingSource.STATIC_BROKER_CONFIG));
+        values.put(TieringConfigs.SYSTEM_ENABLE.name(), "true");
+        return of(values);
+    }
+
+    public boolean hasBucket() {
+        return layers.booleanOf(TieringConfigs.SYSTEM_ENABLE);
+    }
+
     public boolean deleteTopicEnable() {
         return layers.booleanOf(BrokerConfigs.DELETE_TOPIC_ENABLE);
     }

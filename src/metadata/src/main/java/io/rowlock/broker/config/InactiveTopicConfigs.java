@@ -1,6 +1,5 @@
 package io.rowlock.broker.config;
 
-import static io.rowlock.broker.config.SettingType.BOOLEAN;
 import static io.rowlock.broker.config.SettingType.INT;
 import static io.rowlock.broker.config.SettingType.LONG;
 import static io.rowlock.broker.config.ValueRule.atLeast;
@@ -18,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class InactiveTopicConfigs {
 
     private static final System.Logger LOG = System.getLogger(InactiveTopicConfigs.class.getName());
-    private static final String NO_TIERS = "there is no tiered storage";
+    private static final String NO_LAG = "records are uploaded at each backup interval";
 
     static final List<Setting> ALL = List.of(
             tiered("remote.copy.lag.ms", 0, -1, "How old a segment must be before it is copied to remote storage."),
@@ -37,11 +36,11 @@ public final class InactiveTopicConfigs {
 
     private InactiveTopicConfigs() {}
 
-    /** Kafka ignores these too while {@code remote.storage.enable} is false, so any valid value is accepted. */
+    /** These only delay uploads in Kafka, so any valid value is accepted. */
     private static Setting tiered(String name, long defaultValue, long min, String documentation) {
         return Setting.named(name, LONG, Long.toString(defaultValue))
                 .validatedBy(atLeast(min))
-                .notEffective(NO_TIERS)
+                .notEffective(NO_LAG)
                 .brokerName("log." + name)
                 .documented(documentation);
     }
@@ -50,16 +49,19 @@ public final class InactiveTopicConfigs {
      * Returns the configs to store for a topic. Logs a warning for the first value of each inactive config that differs from its default.
      *
      * @param accepted in canonical form
-     * @param knownToAllNodes false drops the inactive configs, because release d81aebf stops serving a topic that has one
+     * @param knownToAllNodes false drops the inactive configs and those of tiering, because release d81aebf stops serving a topic that has one
      * @throws InvalidSettingException if an effective config would have to be dropped
      */
     public static Map<String, String> toStore(Map<String, String> accepted, boolean knownToAllNodes) {
         Map<String, String> stored = new TreeMap<>(accepted);
-        String deadLetters = TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name();
-        if (!knownToAllNodes && Boolean.parseBoolean(stored.remove(deadLetters))) {
-            throw new InvalidSettingException(
-                    deadLetters,
-                    deadLetters + " needs the feature rowlock.topic.config.version. Upgrade all nodes, then raise it.");
+        if (!knownToAllNodes) {
+            for (String name : List.of(TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(), TieringConfigs.ENABLE.name())) {
+                if (Boolean.parseBoolean(stored.remove(name))) {
+                    throw new InvalidSettingException(
+                            name, name + " needs the feature rowlock.topic.config.version. Upgrade all nodes, then raise it.");
+                }
+            }
+            TieringConfigs.ALL.forEach(setting -> stored.remove(setting.name()));
         }
         for (Setting setting : ALL) {
             String value = knownToAllNodes ? stored.get(setting.name()) : stored.remove(setting.name());

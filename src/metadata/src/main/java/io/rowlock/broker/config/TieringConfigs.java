@@ -28,6 +28,10 @@ public final class TieringConfigs {
 
     static final List<Setting> ALL = List.of(ENABLE, COPY_DISABLE, DELETE_ON_DISABLE, LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES);
 
+    /** The broker setting. */
+    public static final Setting SYSTEM_ENABLE = Setting.named("remote.log.storage.system.enable", BOOLEAN, "false")
+            .documented("Whether topics can be tiered. A node sets it to true if it has rowlock.object-storage.url.");
+
     private TieringConfigs() {}
 
     private static Setting local(String name, String documentation) {

@@ -272,7 +272,7 @@ public final class TopicConfigs {
         return ALL.get(name);
     }
 
-    /** Whether this is a topic setting that Rowlock acts on. */
+    /** Whether this is a topic setting that Rowlock acts on, with or without a bucket. */
     public static boolean isEffective(String name) {
         return STORED.stream().anyMatch(setting -> setting.name().equals(name));
     }

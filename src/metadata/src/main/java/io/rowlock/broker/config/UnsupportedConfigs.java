@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Kafka's settings that Rowlock does not use, each with the reason or its replacement. */
 final class UnsupportedConfigs {
 
-    private static final String NO_TIERS = "there is no tiered storage";
+    private static final String OWN_TIERS = "tiered storage is built in, and rowlock.object-storage.* configures it";
     private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
     private static final String NO_CONTROLLER =
             "there is no controller quorum and no ZooKeeper; metadata is stored in PostgreSQL";
@@ -87,7 +87,7 @@ final class UnsupportedConfigs {
         each(reasons, NO_CLASSES, "group.share.dlq.", "group.share.persister.", "group.streams.topology.");
         each(reasons, "feature levels turn the group protocols on", "group.coordinator.rebalance.protocols");
         each(reasons, OFFSETS_IN_SQL, "group.coordinator.", "offsets.topic.", "offsets.load.", "offsets.commit.");
-        each(reasons, NO_TIERS, "remote.", "rlmm.", "rsm.", "follower.fetch.last.tiered.offset.enable");
+        each(reasons, OWN_TIERS, "remote.", "rlmm.", "rsm.", "follower.fetch.last.tiered.offset.enable");
         each(
                 reasons,
                 FIXED_QUOTA_WINDOWS,

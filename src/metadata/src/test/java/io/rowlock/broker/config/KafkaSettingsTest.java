@@ -98,7 +98,6 @@ class KafkaSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            remote.storage.enable               | true
             local.retention.ms                  | -3
             remote.copy.lag.bytes               | -2
             cleanup.policy                      | ,
@@ -139,7 +138,7 @@ class KafkaSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "remote.log.storage.system.enable,true",
+        "remote.log.storage.manager.class.name,com.example.Storage",
         "transaction.two.phase.commit.enable,true",
         "authorizer.class.name,org.apache.kafka.metadata.authorizer.StandardAuthorizer",
         "ssl.client.auth,required",

@@ -178,8 +178,7 @@ class TopicSettingsTest {
     @ParameterizedTest
     @CsvSource({
         "preallocate,true,'preallocate=true is not supported by this version: segment files are never preallocated; leave"
-                + " it out, or write false'",
-        "remote.storage.enable,true,'remote.storage.enable=true is not supported by this version: there is no tiered storage; leave it out, or write false'"
+                + " it out, or write false'"
     })
     void rejectsUnsupportedValuesByName(String name, String value, String message) {
         assertThatThrownBy(() -> TopicConfigs.accept(name, value)).hasMessage(message);

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.configs;
 
+import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -57,7 +58,9 @@ final class ConfigEdits {
                             ErrorCode.POLICY_VIOLATION,
                             "A link copies this topic and its settings. Change them in its source.");
                 }
-                TopicSettings.checkConsistency(next, staticSettings.withUsable(overrides, self, unusable -> {}));
+                BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
+                TopicSettings.checkConsistency(next, broker);
+                TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
                 return new Replace(LinkedTopic.withSettings(
                         current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));
             } catch (InvalidSettingException e) {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.topics;
 
+import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.feature.Feature;
@@ -89,6 +90,7 @@ final class TopicPlanner {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
             TopicSettings.checkConsistency(configs, settings);
+            TieringRules.check(Map.of(), configs, settings, FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE));
         } catch (InvalidSettingException e) {
             return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }

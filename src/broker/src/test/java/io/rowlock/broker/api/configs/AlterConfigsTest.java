@@ -155,7 +155,7 @@ class AlterConfigsTest {
                     0 | retention.ms           | soon | INVALID_CONFIG: Invalid value soon for configuration retention.ms
                     0 | retention.ms           | -2   | INVALID_CONFIG: Invalid value -2 for configuration retention.ms
                     0 | retention.mss          | 1    | INVALID_CONFIG: Unknown topic config name: retention.mss
-                    0 | remote.storage.enable  | true | INVALID_CONFIG: remote.storage.enable=true is not supported
+                    0 | remote.storage.enable  | true | INVALID_CONFIG: Tiered Storage functionality is disabled in the broker.
                     2 | retention.ms           | 1    | INVALID_CONFIG: Can't APPEND to key retention.ms because its type is not LIST.
                     3 | no.such.name           | 1    | INVALID_CONFIG: Can't SUBTRACT to key no.such.name because its type is not LIST.
                     2 | cleanup.policy         | burn | INVALID_CONFIG: Invalid value delete,burn for configuration cleanup.policy

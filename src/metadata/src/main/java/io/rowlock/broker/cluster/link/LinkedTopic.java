@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.link;
 
+import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.TopicConfigs;
 import java.util.Arrays;
 import java.util.List;
@@ -25,11 +26,12 @@ import org.jspecify.annotations.Nullable;
 public record LinkedTopic(
         String link, UUID copyId, UUID sourceTopicId, State state, List<Long> copiedEnds, List<Long> boundaries) {
 
-    /** The settings that a link does not copy. Kafka's flush settings would turn off this cluster's syncs. */
+    /** The settings that a link does not copy. Kafka's flush settings would turn off this cluster's syncs, and a paused upload would turn off its backup. */
     public static final Set<String> LOCAL_SETTINGS = Set.of(
             TopicConfigs.FLUSH_MESSAGES.name(),
             TopicConfigs.FLUSH_MS.name(),
             TopicConfigs.PREALLOCATE.name(),
+            TieringConfigs.COPY_DISABLE.name(),
             TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name(),
             TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
             TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
