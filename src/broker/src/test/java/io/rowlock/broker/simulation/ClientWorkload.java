@@ -96,14 +96,8 @@ final class ClientWorkload implements Invariant {
             if (leader == null) {
                 throw new AssertionError("partition " + info.index() + " has no leader");
             }
-            LogSnapshot log = leader.leaderLog();
             TreeMap<Long, String> records = new TreeMap<>();
-            long from = log.startOffset();
-            while (from < log.endOffset()) {
-                ByteBuf bytes = ReplicaInvariants.read(log, from, log.endOffset());
-                Records.forEach(bytes, records::put);
-                from = records.lastKey() + 1;
-            }
+            cluster.batches(info.index(), leader.leaderLog()).forEach(batch -> Records.forEach(batch, records::put));
             history.verifyAgainst(info.index(), records);
         }
     }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import java.util.ArrayList;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.partition.storage.Durability;
@@ -34,18 +35,32 @@ final class ClusterSimulation {
     }
 
     ClusterSimulation(long seed, Durability durability, List<Fault.Kind> kinds) {
-        this.world = new SimWorld(seed, durability, Map.of("replica.lag.time.max.ms", "4000"));
+        this(new SimWorld(seed, durability, Map.of("replica.lag.time.max.ms", "4000")), kinds);
+    }
+
+    ClusterSimulation(SimWorld world, List<Fault.Kind> kinds) {
+        this.world = world;
         this.minInSync = 1 + world.random.nextInt(2);
         this.cluster = new SimCluster(world, NODES);
         this.clients = new ClientWorkload(cluster);
         this.transactions = new TransactionWorkload(cluster);
-        this.checks = List.of(new ReplicaInvariants(cluster), clients, transactions);
+        this.checks = new ArrayList<>(List.of(new ReplicaInvariants(cluster), clients, transactions));
         this.faults = new Faults(cluster, kinds);
     }
 
     /** Runs the simulation, and throws the first violation. */
     EventCounts run() {
-        cluster.createTopic(minInSync);
+        return run(Map.of());
+    }
+
+    SimCluster cluster() {
+        return cluster;
+    }
+
+    /** Like {@link #run()}, with further configs of the topic and further checks. */
+    EventCounts run(Map<String, String> configs, Invariant... more) {
+        checks.addAll(0, List.of(more));
+        cluster.createTopic(minInSync, configs);
         cluster.nodes.forEach(SimNode::start);
         clients.start();
         transactions.start();

@@ -115,14 +115,11 @@ public final class LinkSimulation extends SeededSimulation {
             }
         }
 
-        private MetadataImage image() {
-            return MetadataImage.EMPTY.apply(
-                    world.store.changesSince(0).toCompletableFuture().join());
-        }
+        
 
         private void electUncleanly() {
             cluster.electUncleanly();
-            TopicInfo late = image().topic("late");
+            TopicInfo late = cluster.image().topic("late");
             if (late != null && cluster.waitsForOperator(late.partitions().get(0))) {
                 world.events.count("unclean elections in the added topic");
                 world.store
@@ -193,7 +190,7 @@ public final class LinkSimulation extends SeededSimulation {
         private boolean hasConverged() {
             return moved
                     && !cluster.isStoreRolledBack()
-                    && image().topics().stream().noneMatch(topic -> LinkedTopic.isLinked(topic.configs()))
+                    && cluster.image().topics().stream().noneMatch(topic -> LinkedTopic.isLinked(topic.configs()))
                     && IntStream.range(0, producers.size()).allMatch(index -> {
                         PartitionView view = leader(index);
                         return view != null
@@ -211,7 +208,7 @@ public final class LinkSimulation extends SeededSimulation {
                     checkPartition(index, LinkInvariants.read(log));
                 }
             }
-            TopicInfo late = image().topic("late");
+            TopicInfo late = cluster.image().topic("late");
             if (operation == LinkOperation.PROMOTE
                     && world.events.of("topics added to the source") > 0
                     && world.events.of("stores put back") + world.events.of("unclean elections in the added topic") == 0

@@ -82,9 +82,10 @@ final class SimBrokerProcess {
         seen.follow(metadata::image);
         this.membership =
                 new Membership(store, clock, process, registration(), BrokerEpochFile.open(disk, DATA), new Watch());
-        this.broker = new Broker(
+        SimBucket bucket = world.bucket();
+ this.broker = new Broker(
                 new BrokerConfig(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1)
-                        .withJournal(JOURNAL),
+                        .withJournal(JOURNAL).withBackup(bucket == null ? null : bucket.configOf(node.id, process)),
                 new BrokerPorts(clock, process, random, new MapLogLevels()),
                 SimThreads.of(process, random.split(), node::slowness),
                 directory,

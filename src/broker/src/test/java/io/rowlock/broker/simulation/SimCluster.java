@@ -1,5 +1,13 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.backup.format.Bucket;
+import java.io.IOException;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.protocol.record.RecordBatch;
+import java.io.UncheckedIOException;
+import java.util.HashMap;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -49,6 +57,10 @@ final class SimCluster {
 
     /** Makes the topic, with a replica of each partition on every node. */
     void createTopic(int minInSync) {
+        createTopic(minInSync, Map.of());
+    }
+
+    void createTopic(int minInSync, Map<String, String> configs) {
         List<List<Integer>> placement = new ArrayList<>();
         for (int i = 0; i < PARTITIONS; i++) {
             List<Integer> replicas = new ArrayList<>();
@@ -57,15 +69,49 @@ final class SimCluster {
             }
             placement.add(replicas);
         }
-        createTopic(minInSync, placement);
+        createTopic(minInSync, placement, configs);
     }
 
     void createTopic(int minInSync, List<List<Integer>> placement) {
-        Map<String, String> configs = Map.of("min.insync.replicas", Integer.toString(minInSync));
+        createTopic(minInSync, placement, Map.of());
+    }
+
+    private void createTopic(int minInSync, List<List<Integer>> placement, Map<String, String> others) {
+        Map<String, String> configs = new HashMap<>(others);
+        configs.put("min.insync.replicas", Integer.toString(minInSync));
         world.store
                 .createTopics(List.of(new NewTopic(topic.id(), topic.name(), false, placement, configs)))
                 .toCompletableFuture()
                 .join();
+    }
+
+    /** The store's metadata at this moment. */
+    MetadataImage image() {
+        return MetadataImage.EMPTY.apply(changesSince(0));
+    }
+
+    /** A partition's batches: those that are evicted, and then those of the log. */
+    List<RecordBatch> batches(int partition, LogSnapshot log) {
+        List<RecordBatch> batches = new ArrayList<>(evicted(new PartitionId(topic.id(), partition), log.startOffset()));
+        for (long from = log.startOffset(); from < log.endOffset(); from = batches.get(batches.size() - 1).nextOffset()) {
+            Records.forEachBatch(ReplicaInvariants.read(log, from, log.endOffset()), batches::add);
+        }
+        return batches;
+    }
+
+    private List<RecordBatch> evicted(PartitionId id, long localStart) {
+        SimBucket bucket = world.bucket();
+        if (bucket == null || localStart == 0) {
+            return List.of();
+        }
+        MetadataImage image = image();
+        Bucket objects = bucket.of(image.clusterId());
+        try {
+            PartitionIndex index = objects.readManifest(BackupState.in(image).manifest()).listing(id).index();
+            return SimBucket.read(objects, id, index).stream().filter(batch -> batch.baseOffset() < localStart).toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     SimNode node(int id) {

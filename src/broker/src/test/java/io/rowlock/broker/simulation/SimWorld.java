@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
@@ -46,6 +47,7 @@ final class SimWorld {
     private final long seed;
     private Durability durability;
     private boolean everUnsynced;
+ private @Nullable SimBucket bucket;
     private final List<Throwable> failures = new ArrayList<>();
 
     SimWorld(long seed, Durability durability, Map<String, String> settings) {
@@ -63,6 +65,18 @@ final class SimWorld {
         this.everUnsynced = durability != Durability.FSYNC;
         this.settings = settings;
         this.hasGroups = hasLinks || chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
+    }
+
+    /** Gives the nodes a bucket. Call it before they start. */
+    SimBucket addBucket() {
+        SimBucket added = new SimBucket(this);
+        bucket = added;
+        return added;
+    }
+
+    @Nullable
+    SimBucket bucket() {
+        return bucket;
     }
 
     /** The durability setting of nodes that start now. */

@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.simulation.ClientHistory.Violation;
 import java.util.ArrayList;
@@ -124,10 +125,7 @@ final class TransactionHistory {
 
     private void scan(int partition, LogSnapshot log, Set<String> present) {
         Map<Long, List<Logged>> open = new TreeMap<>();
-        long[] next = {log.startOffset()};
-        while (next[0] < log.endOffset()) {
-            Records.forEachBatch(ReplicaInvariants.read(log, next[0], log.endOffset()), batch -> {
-                next[0] = batch.nextOffset();
+        for (RecordBatch batch : cluster.batches(partition, log)) {
                 if (batch.isControl()) {
                     String source = "the marker at offset " + batch.baseOffset() + " of partition " + partition;
                     for (Logged logged :
@@ -139,10 +137,7 @@ final class TransactionHistory {
                     List<Logged> values = open.computeIfAbsent(batch.producerId(), absent -> new ArrayList<>());
                     Records.forEach(
                             batch,
-                            (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value)));
-                }
-            });
-        }
+                            (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value))); } }
         open.values().forEach(each -> each.forEach(logged -> present.add(logged.value())));
         long firstOpen = open.values().stream()
                 .mapToLong(each -> each.get(0).offset())
