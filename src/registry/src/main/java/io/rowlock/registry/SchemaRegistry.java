@@ -81,6 +81,11 @@ public final class SchemaRegistry implements AutoCloseable {
         refresher.request();
     }
 
+    /** Brings {@link #image} up to date with all earlier writes. The result is false if the store is down. */
+    public CompletionStage<Boolean> catchUp() {
+        return refresher.request();
+    }
+
     /** Runs a query on an image that has all earlier writes. While the store is down, it uses the last known image. */
     public <T> CompletionStage<T> read(Function<RegistryImage, T> query) {
         return refresher.requestForReader().thenApplyAsync(refreshed -> query.apply(image()), readers);

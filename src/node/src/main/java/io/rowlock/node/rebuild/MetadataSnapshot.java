@@ -17,11 +17,14 @@ import jakarta.json.stream.JsonGenerator;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -31,12 +34,15 @@ import java.util.stream.Collectors;
  * <p>Leaders and ISRs are left out, because they change often and a rebuild elects all leaders again. Leader epochs are those of
  * the snapshot's version, and serve as a lower bound. A partition that is being reassigned is stored with its target replicas.
  */
-final class MetadataSnapshot {
+public final class MetadataSnapshot {
 
     static final String FILE = "metadata-snapshot.json";
     static final JsonProvider JSON = JsonProvider.provider();
 
     private static final int FORMAT = 1;
+
+    private static final Comparator<List<String>> KEY_ORDER =
+            Comparator.comparing(key -> key.toArray(String[]::new), Arrays::compare);
 
     private MetadataSnapshot() {}
 
@@ -67,7 +73,8 @@ final class MetadataSnapshot {
                         .equals(before.partitions().get(partition.index()).targetReplicas()));
     }
 
-    static byte[] encode(MetadataImage image) {
+    /** Equal images give equal bytes. */
+    public static byte[] encode(MetadataImage image) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (JsonGenerator json = JSON.createGenerator(bytes)) {
             json.writeStartObject()
@@ -76,11 +83,11 @@ final class MetadataSnapshot {
                     .write("metadataVersion", image.version());
             writeSettings(json, "clusterSettings", image.brokerOverrides().allNodes());
             json.writeStartObject("nodeSettings");
-            image.brokerOverrides().byNode().forEach((node, values) -> writeSettings(json, node.toString(), values));
+            new TreeMap<>(image.brokerOverrides().byNode()).forEach((node, values) -> writeSettings(json, node.toString(), values));
             json.writeEnd();
             writeEntries(json, image.entries());
             json.writeStartArray("topics");
-            image.topics().forEach(topic -> writeTopic(json, topic));
+            image.topics().stream().sorted(Comparator.comparing(TopicInfo::name)).forEach(topic -> writeTopic(json, topic));
             json.writeEnd().writeEnd();
         }
         return bytes.toByteArray();
@@ -90,7 +97,9 @@ final class MetadataSnapshot {
         json.writeStartObject("entries");
         for (String kind : entries.kinds()) {
             json.writeStartArray(kind);
-            entries.rows(kind)
+            Map<List<String>, List<String>> sorted = new TreeMap<>(KEY_ORDER);
+            sorted.putAll(entries.rows(kind));
+            sorted
                     .forEach((key, value) -> json.writeStartObject()
                             .write("key", JSON.createArrayBuilder(key).build())
                             .write("value", JSON.createArrayBuilder(value).build())
@@ -119,12 +128,12 @@ final class MetadataSnapshot {
 
     private static void writeSettings(JsonGenerator json, String name, Map<String, String> values) {
         json.writeStartObject(name);
-        values.forEach(json::write);
+        new TreeMap<>(values).forEach(json::write);
         json.writeEnd();
     }
 
     /** @throws IllegalArgumentException if the content is damaged, or has a later format */
-    static MetadataImage decode(byte[] content) {
+    public static MetadataImage decode(byte[] content) {
         try (JsonReader reader = JSON.createReader(new ByteArrayInputStream(content))) {
             JsonObject json = reader.readObject();
             if (json.getInt("format") != FORMAT) {
@@ -187,7 +196,7 @@ final class MetadataSnapshot {
     }
 
     /** An image without nodes. */
-    static MetadataImage image(
+    public static MetadataImage image(
             String clusterId,
             long version,
             List<TopicInfo> topics,

@@ -27,32 +27,41 @@ public record RegistryFile(Disk disk, Path path) {
         if (!disk.exists(path)) {
             return RegistryImage.EMPTY;
         }
-        Buffer content = Buffer.buffer(disk.readAll(path));
+        return decode(disk.readAll(path), path.toString());
+    }
+
+    /** @param origin names the content in a failure's message */
+    public static RegistryImage decode(byte[] content, String origin) throws IOException {
         try {
-            JsonObject json = new JsonObject(content);
+            JsonObject json = new JsonObject(Buffer.buffer(content));
             if (json.getInteger("format") != FORMAT) {
-                throw new IOException(path + " has the unknown format " + json.getInteger("format"));
+                throw new IOException(origin + " has the unknown format " + json.getInteger("format"));
             }
             JsonArray entries = json.getJsonArray("entries");
             return RegistryImage.EMPTY.with(IntStream.range(0, entries.size())
                     .mapToObj(index -> decode(entries.getJsonObject(index)))
                     .toList());
         } catch (RuntimeException e) {
-            throw new IOException(path + " is damaged: " + e.getMessage(), e);
+            throw new IOException(origin + " is damaged: " + e.getMessage(), e);
         }
     }
 
     /** Replaces the file atomically, and returns its size in bytes. */
     public int write(RegistryImage image) throws IOException {
+        byte[] content = encode(image);
+        disk.replacePrivate(path, content);
+        return content.length;
+    }
+
+    /** Equal images give equal bytes. */
+    public static byte[] encode(RegistryImage image) {
         JsonArray entries = new JsonArray();
         image.entries().forEach(entry -> entries.add(encode(entry).put("stamp", entry.stamp())));
-        byte[] content = new JsonObject()
+        return new JsonObject()
                 .put("format", FORMAT)
                 .put("entries", entries)
                 .toBuffer()
                 .getBytes();
-        disk.replacePrivate(path, content);
-        return content.length;
     }
 
     private static JsonObject encode(RegistryEntry entry) {

@@ -32,6 +32,14 @@ public final class DirectConnections {
                         + " SET idle_in_transaction_session_timeout = 0; SET lock_timeout = '" + lockTimeout + "'");
     }
 
+    /** Connections for a long query: the pool's session, with another limit on statements. */
+    public static AgroalDataSource withTimeout(AgroalDataSource pool, Duration limit) throws SQLException {
+        return derive(
+                pool,
+                Map.of("socketTimeout", Long.toString(limit.plus(TEMPORARY_TIMEOUT).toSeconds()), "queryTimeout", "0"),
+                factoryOf(pool).initialSql() + "; SET statement_timeout = " + limit.toMillis());
+    }
+
     /**
      * A pool of one open connection with the session of {@code pool}. Opening it soon fails, because a pooler without
      * a free session accepts the login and then stalls the first statement.
