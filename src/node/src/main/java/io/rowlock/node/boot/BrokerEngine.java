@@ -8,6 +8,8 @@ import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.ListenerAddress;
+import io.rowlock.broker.backup.spi.BackupConfig;
+import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.link.spi.LinkReportStore;
@@ -16,12 +18,16 @@ import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.wire.RequestTrace;
+import io.rowlock.node.backup.NodeSections;
+import io.rowlock.node.bucket.BucketSettings;
+import io.rowlock.node.bucket.ObjectStores;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.link.SchemaCopier;
 import io.rowlock.node.link.SecuredSourceNetworks;
 import io.rowlock.node.registry.NodeRegistry;
 import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import jakarta.inject.Singleton;
@@ -38,6 +44,8 @@ public class BrokerEngine implements Engine {
     private final AgroalDataSource outboxPool;
     private final NodeRegistry registry;
     private final LinkReportStore linkReports;
+    private final NodeSections sections;
+    private volatile @Nullable ObjectStore store;
     private volatile @Nullable RunningBroker broker;
     private volatile List<SourceSettings> outboxSources = List.of();
 
@@ -45,7 +53,9 @@ public class BrokerEngine implements Engine {
             ListenerCertificates certificates,
             @DataSource("coordinator") AgroalDataSource outboxPool,
             NodeRegistry registry,
-            LinkReportStore linkReports) {
+            LinkReportStore linkReports,
+            NodeSections sections) {
+        this.sections = sections;
         this.registry = registry;
         this.linkReports = linkReports;
         this.outboxPool = outboxPool;
@@ -63,7 +73,8 @@ public class BrokerEngine implements Engine {
                         settings.broker(),
                         Runtime.getRuntime().availableProcessors(),
                         Stream.ofNullable(settings.administrator()).toList(),
-                        settings.journal()),
+                        settings.journal(),
+                        openBucket(context)),
                 new BrokerPorts(
                         context.environment().clock(),
                         context.scheduler(),
@@ -91,6 +102,19 @@ public class BrokerEngine implements Engine {
                 linkReports,
                 List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock))));
         broker = started;
+    }
+
+    /** Returns null if the node has no bucket. Sends no request, so a node starts while its bucket is unreachable. */
+    private @Nullable BackupConfig openBucket(Context context) {
+        BucketSettings bucket = context.settings().bucket();
+        if (bucket == null) {
+            return null;
+        }
+        BackupState last = BackupState.in(context.metadata().image());
+        ObjectStore opened =
+                ObjectStores.open(bucket, last.exists() && last.location().equals(bucket.url()));
+        store = opened;
+        return BackupConfig.of(opened, bucket.interval(), bucket.retention(), sections.all());
     }
 
     /** The applications' databases whose outboxes the engine relays. */
@@ -136,9 +160,11 @@ public class BrokerEngine implements Engine {
     @Override
     public void stop() throws Exception {
         RunningBroker running = broker;
-        if (running != null) {
-            running.stop();
-            broker = null;
+        try (ObjectStore closing = store) {
+            if (running != null) {
+                running.stop();
+                broker = null;
+            }
         }
     }
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.GroupValues;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.Setting;
+import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.PrincipalMappingRules;
@@ -44,7 +45,7 @@ final class BrokerValues {
      * @param administrator is added to {@code super.users}
      */
     static BrokerSettings read(
-            Config config, boolean alone, @Nullable InitialUser administrator, Consumer<String> warnings) {
+            Config config, boolean alone, boolean hasBucket, @Nullable InitialUser administrator, Consumer<String> warnings) {
         Map<String, String> written = new HashMap<>();
         Map<String, String> values = new HashMap<>();
         for (Setting setting : BrokerConfigs.all()) {
@@ -54,6 +55,7 @@ final class BrokerValues {
                         values.put(setting.name(), withoutUnit(setting.name(), value));
                     });
         }
+        applyBucket(hasBucket, values, warnings);
         if (administrator != null) {
             values.merge(
                     "super.users",
@@ -77,6 +79,23 @@ final class BrokerValues {
             String message = ValueParser.visible(String.valueOf(e.getMessage())).replaceFirst("\\.$", "");
             String original = value.equals(values.getOrDefault(name, "")) ? "" : " is '" + value + "'";
             throw new InvalidConfigException(NodeKeys.BROKER + name + original + ": " + message + ".");
+        }
+    }
+
+    /** Kafka's switch for tiered storage follows the bucket's URL. */
+    private static void applyBucket(boolean hasBucket, Map<String, String> values, Consumer<String> warnings) {
+        String name = TieringConfigs.SYSTEM_ENABLE.name();
+        String key = NodeKeys.BROKER + name;
+        String written = values.get(name);
+        if (written != null && ValueParser.FLAG.parse(key, written) != hasBucket) {
+            if (!hasBucket) {
+                throw new InvalidConfigException(key + " is true, but the node has no bucket: set "
+                        + NodeKeys.BUCKET_URL.name() + ", which also enables tiered storage.");
+            }
+            warnings.accept(key + "=false is ignored: " + NodeKeys.BUCKET_URL.name() + " enables tiered storage");
+        }
+        if (hasBucket) {
+            values.put(name, "true");
         }
     }
 

@@ -14,6 +14,7 @@ import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.SecurityProtocol;
 import io.rowlock.http.HttpSettings;
+import io.rowlock.node.bucket.BucketUrl;
 import io.rowlock.ports.settings.InvalidConfigException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -189,6 +190,39 @@ public final class NodeKeys {
             wholeNumber(NodeSettings.FEWEST_OPEN_FILES, 10_000_000),
             "The maximum number of open segment files. The default is half of"
                     + " the process's open-file limit, up to 10,000.");
+    static final NodeKey<BucketUrl> BUCKET_URL = new NodeKey<>(
+            "rowlock.object-storage.url",
+            "",
+            BucketUrl::parse,
+            "The bucket for backups and tiered topics: s3://bucket/prefix, or file:///directory outside"
+                    + " the data directory. All nodes need the same one. If unset, there is no backup.");
+    static final NodeKey<String> BUCKET_ENDPOINT = new NodeKey<>(
+            "rowlock.object-storage.endpoint",
+            "",
+            BucketValues::parseEndpoint,
+            "The URL of an S3 server other than AWS, such as https://s3.example.com:9000.");
+    static final NodeKey<String> BUCKET_REGION = new NodeKey<>(
+            "rowlock.object-storage.region",
+            "",
+            BucketValues::parseRegion,
+            "The bucket's region. The default is us-east-1 with an endpoint, and otherwise the region of the AWS environment.");
+    static final NodeKey<String> BUCKET_ACCESS_KEY = new NodeKey<>(
+            "rowlock.object-storage.access-key",
+            "",
+            BucketValues::parseAccessKey,
+            "The id of the access key. If unset, the node uses AWS's standard credential chain.");
+    public static final NodeKey<String> BUCKET_SECRET_KEY = new NodeKey<>(
+            "rowlock.object-storage.secret-key", "", BucketValues::parseSecretKey, "The secret of that access key.");
+    static final NodeKey<Duration> BACKUP_INTERVAL = new NodeKey<>(
+            "rowlock.object-storage.backup-interval",
+            "5m",
+            duration(Duration.ofSeconds(1), Duration.ofDays(1)),
+            "The time between two backups, from 1s to 1d. A restore loses the records since the last one.");
+    static final NodeKey<Duration> BACKUP_RETENTION = new NodeKey<>(
+            "rowlock.object-storage.backup-retention",
+            "24h",
+            duration(Duration.ofSeconds(1), Duration.ofDays(3_650)),
+            "How long an earlier backup stays in the bucket, from 1s to 3650d.");
     public static final NodeKey<String> DATABASE_URL = new NodeKey<>(
             "quarkus.datasource.jdbc.url",
             "",
@@ -279,6 +313,13 @@ public final class NodeKeys {
             JOURNAL_THRESHOLD,
             JOURNAL_DIR,
             OPEN_FILES,
+            BUCKET_URL,
+            BUCKET_ENDPOINT,
+            BUCKET_REGION,
+            BUCKET_ACCESS_KEY,
+            BUCKET_SECRET_KEY,
+            BACKUP_INTERVAL,
+            BACKUP_RETENTION,
             DATABASE_URL,
             DATABASE_USERNAME,
             DATABASE_PASSWORD,

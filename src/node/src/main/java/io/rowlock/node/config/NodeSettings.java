@@ -7,6 +7,7 @@ import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.http.HttpSettings;
 import io.rowlock.log.journal.JournalConfig;
+import io.rowlock.node.bucket.BucketSettings;
 import io.rowlock.ports.SystemLimits;
 import io.rowlock.ports.settings.InvalidConfigException;
 import io.rowlock.sql.SourceSettings;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param diskReserveBytes the disk space that records must leave free
  * @param journal the limits of the journal
  * @param journalDir absolute; null if the journal is in the data directory
+ * @param bucket null if the node has none
  * @param broker Kafka's settings
  * @param administrator the first administrator, if one is configured
  * @param outboxSources the applications' databases, in order of their names
@@ -51,6 +53,7 @@ public record NodeSettings(
         long diskReserveBytes,
         JournalConfig journal,
         @Nullable Path journalDir,
+        @Nullable BucketSettings bucket,
         BrokerSettings broker,
         @Nullable InitialUser administrator,
         List<SourceSettings> outboxSources,
@@ -93,7 +96,8 @@ public record NodeSettings(
         Optional<String> url = NodeKeys.DATABASE_URL.text(config).filter(text -> !text.isBlank());
         InitialUser administrator = Administrator.read(config);
         Path dataDir = dataDirectory.apply(NodeKeys.DATA_DIR.read(config));
-        BrokerSettings broker = BrokerValues.read(config, url.isEmpty(), administrator, warnings);
+        BucketSettings bucket = BucketValues.read(config, dataDir, warnings);
+        BrokerSettings broker = BrokerValues.read(config, url.isEmpty(), bucket != null, administrator, warnings);
         String databaseUrl = url.map(NodeKeys.DATABASE_URL::parse).orElse(null);
         NodeSettings settings = new NodeSettings(
                 NodeKeys.NODE_ID.read(config),
@@ -108,6 +112,7 @@ public record NodeSettings(
                 NodeKeys.DISK_RESERVE.read(config),
                 new JournalConfig(NodeKeys.JOURNAL_SIZE.read(config), NodeKeys.JOURNAL_THRESHOLD.read(config)),
                 NodeKeys.JOURNAL_DIR.find(config).orElse(null),
+                bucket,
                 broker,
                 administrator,
                 OutboxSources.read(config),

@@ -65,7 +65,8 @@ final class EscapedSecrets {
             return;
         }
         String escaped = withEscapes(key);
-        if (literal.equals(escaped)) {
+        // No release has applied the escapes to the bucket's key.
+        if (literal.equals(escaped) || key.equals(NodeKeys.BUCKET_SECRET_KEY.name())) {
             return;
         }
         if (escaped != null && key.equals(NodeKeys.ADMIN_PASSWORD.name())) {
