@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.api.configs.MapLogLevels;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerLease;
@@ -125,7 +126,8 @@ public final class BrokerInProcess implements AutoCloseable {
                 durability,
                 settings,
                 bounds,
-                ListenerSecurity.PLAINTEXT);
+                ListenerSecurity.PLAINTEXT,
+                null);
     }
 
     /** With a client listener that is secured. */
@@ -142,7 +144,8 @@ public final class BrokerInProcess implements AutoCloseable {
                 Durability.ASYNC,
                 settings,
                 new Bounds(20, 64 << 20),
-                security);
+                security,
+                null);
     }
 
     /** One of several nodes, in a rack of its own: it serves the others, and follows them. */
@@ -152,7 +155,8 @@ public final class BrokerInProcess implements AutoCloseable {
             InMemoryMetadataStore store,
             CoordinatorStore groupStore,
             Durability durability,
-            Map<String, String> settings)
+            Map<String, String> settings,
+            @Nullable BackupConfig backup)
             throws IOException {
         this(
                 nodeId,
@@ -164,7 +168,8 @@ public final class BrokerInProcess implements AutoCloseable {
                 durability,
                 settings,
                 new Bounds(20, 64 << 20),
-                ListenerSecurity.PLAINTEXT);
+                ListenerSecurity.PLAINTEXT,
+                backup);
     }
 
     private BrokerInProcess(
@@ -177,7 +182,8 @@ public final class BrokerInProcess implements AutoCloseable {
             Durability durability,
             Map<String, String> settings,
             Bounds bounds,
-            ListenerSecurity security)
+            ListenerSecurity security,
+            @Nullable BackupConfig backup)
             throws IOException {
         SystemClock clock = new SystemClock();
         SystemRandom random = new SystemRandom();
@@ -201,7 +207,7 @@ public final class BrokerInProcess implements AutoCloseable {
                 new Heard());
         Wait.result(membership.join());
         broker = new Broker(
-                new BrokerConfig(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2),
+                new BrokerConfig(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2).withBackup(backup),
                 new BrokerPorts(clock, timers, random, logLevels),
                 new BrokerThreads(
                         List.copyOf(owners),

@@ -1,5 +1,7 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.backup.spi.BackupConfig;
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
@@ -40,11 +42,19 @@ public final class ClusterInProcess implements AutoCloseable {
     private final Path data;
     private final Durability durability;
     private final Map<String, String> settings;
+    private final @Nullable BackupConfig backup;
     private int topics;
 
     /** Of nodes 1 to {@code nodes}. */
     public ClusterInProcess(Path data, int nodes, Durability durability, Map<String, String> settings)
             throws IOException {
+        this(data, nodes, durability, settings, null);
+    }
+
+    /** @param backup the bucket of all nodes */
+    public ClusterInProcess(Path data, int nodes, Durability durability, Map<String, String> settings, @Nullable BackupConfig backup)
+            throws IOException {
+        this.backup = backup;
         this.data = data;
         this.durability = durability;
         this.settings = settings;
@@ -60,7 +70,7 @@ public final class ClusterInProcess implements AutoCloseable {
 
     /** Starts a node with its own view of the store. */
     BrokerInProcess start(int id, InMemoryMetadataStore view) throws IOException {
-        BrokerInProcess started = new BrokerInProcess(id, directory(id), view, groups, durability, settings);
+        BrokerInProcess started = new BrokerInProcess(id, directory(id), view, groups, durability, settings, backup);
         running.put(id, started);
         return started;
     }

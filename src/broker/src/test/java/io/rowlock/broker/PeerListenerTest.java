@@ -66,6 +66,7 @@ class PeerListenerTest {
                             ApiKey.API_VERSIONS.id(),
                             ApiKey.ALTER_LINK.id(),
                             ApiKey.DESCRIBE_LINKS.id(),
+                            ApiKey.BACKUP_PARTITIONS.id(),
                             ApiKey.LINK_PROGRESS.id(),
                             ApiKey.LINK_OFFSETS.id())
                     .doesNotContain(ApiKey.PRODUCE.id());
