@@ -1164,10 +1164,29 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, disk-full, super-users-only, offline-partitions, under-min-isr, under-replicated-partitions, long-transaction, outbox-failing, outbox-delayed, outbox-parked, link-problems, link-delayed]
+          enum: [node-down, node-unreachable, lease-lost, disk-full, super-users-only, offline-partitions, under-min-isr, under-replicated-partitions, long-transaction, outbox-failing, outbox-delayed, outbox-parked, link-problems, link-delayed, backup-problem]
         message: {type: string}
         node:
           type: [integer, 'null']
+    Backup:
+      type: [object, 'null']
+      required: [location, manifest, recoverableAtMs, ageMs, bytes, problem]
+      properties:
+        location:
+          description: The bucket's URL. Null before the first attempt to write to it.
+          type: [string, 'null']
+        manifest:
+          description: The newest manifest.
+          type: [string, 'null']
+        recoverableAtMs:
+          description: A restore has everything that was committed before this time, in milliseconds since 1970. Null until the first backup is complete.
+          type: [integer, 'null']
+        ageMs:
+          type: [integer, 'null']
+        bytes: {description: The size of the records that the manifest lists., type: integer}
+        problem:
+          description: Why the backup is behind.
+          type: [string, 'null']
     Bytes:
       description: |
         A key or a value, or null. It has text if the bytes are valid UTF-8 without control characters, apart from tabs and
@@ -1182,7 +1201,7 @@ components:
         schema: {$ref: '#/components/schemas/Decoded'}
     Cluster:
       type: object
-      required: [clusterId, nodeId, topics, partitions, underReplicatedPartitions, offlinePartitions, nodes, attention]
+      required: [clusterId, nodeId, topics, partitions, underReplicatedPartitions, offlinePartitions, nodes, backup, attention]
       properties:
         clusterId: {type: string}
         nodeId: {description: The node that responded., type: integer}
@@ -1193,6 +1212,7 @@ components:
         nodes:
           type: array
           items: {$ref: '#/components/schemas/Node'}
+        backup: {description: Null if the cluster has no bucket., $ref: '#/components/schemas/Backup'}
         attention:
           description: Critical items come first.
           type: array

@@ -1,10 +1,10 @@
 // The cluster at a glance.
 
-import { bytes, count, duration, words } from '../core/format.js'
+import { bytes, count, duration, timestamp, words } from '../core/format.js'
 import { api } from '../core/http.js'
 import { html, nothing } from '../core/render.js'
 import { GROUP_COLUMNS } from '../groups/list.js'
-import { alarming, badge, card, notice, pageHeader, stats } from '../ui/page.js'
+import { alarming, badge, card, facts, notice, pageHeader, stats } from '../ui/page.js'
 import { emptyState, loaded } from '../ui/states.js'
 import { table } from '../ui/table.js'
 import { trafficCharts } from './traffic.js'
@@ -47,7 +47,8 @@ export function overviewPage(scope) {
         ${figures(each)}
         ${traffic()}
         ${card('Highest lag', loaded(groups, ({ items }) => lagTable(items)), html`<a href="#/groups?sort=lag&descending=true">All groups</a>`)}
-        ${card('Nodes', nodeTable(each.nodes))}`)}`
+        ${card('Nodes', nodeTable(each.nodes))}
+        ${each.backup ? card('Backup', html`<div class="card-body">${backupFacts(each.backup)}</div>`) : nothing}`)}`
   }
 }
 
@@ -74,6 +75,17 @@ function figures({ nodes, topics, partitions, underReplicatedPartitions, offline
     'Without a leader': alarming(offlinePartitions, 'bad'),
   })
 }
+
+/** @param {Api<'Backup'>} backup */
+const backupFacts = ({ location, manifest, recoverableAtMs, ageMs, bytes: size, problem }) =>
+  facts({
+    Location: location ?? '–',
+    'Recoverable until': recoverableAtMs === null ? 'No backup is complete yet' : timestamp(recoverableAtMs),
+    Age: duration(ageMs),
+    Size: bytes(size),
+    Manifest: manifest ?? '–',
+    Problem: problem ?? 'None',
+  })
 
 /** @param {Api<'Group'>[]} groups */
 function lagTable(groups) {

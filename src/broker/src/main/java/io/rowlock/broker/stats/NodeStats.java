@@ -1,5 +1,6 @@
 package io.rowlock.broker.stats;
 
+import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -77,6 +78,11 @@ public final class NodeStats {
     /** Reads the recent traffic of a topic, or of {@link TrafficHistory#ALL_TOPICS}. Fails as {@link #read} does. */
     public CompletionStage<Reading> readTraffic(int node, String topic) {
         return send(node, new NodeStatsRequest().setTrafficOf(topic));
+    }
+
+    /** The cluster's newest backup, as far as this node knows it. */
+    public BackupState backup() {
+        return BackupState.in(image.get());
     }
 
     public TrafficHistory traffic() {

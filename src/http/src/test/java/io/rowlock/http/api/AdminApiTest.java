@@ -186,6 +186,7 @@ class AdminApiTest extends OnOneNode {
         assertThat(api.get("/cluster/throughput").at("/nodes/0/receivedRecords").asLong())
                 .isEqualTo(before + 3);
         JsonNode cluster = api.get("/cluster");
+        assertThat(cluster.get("backup").isNull()).isTrue();
         assertThat(cluster.at("/nodes/0/state").asText()).isEqualTo("up");
         assertThat(cluster.at("/nodes/0/leaders")).isEqualTo(cluster.get("partitions"));
         assertThat(cluster.get("attention")).isEmpty();

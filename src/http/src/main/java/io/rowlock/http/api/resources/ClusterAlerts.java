@@ -51,7 +51,8 @@ final class ClusterAlerts {
                         "outbox-delayed",
                         "outbox-parked",
                         "link-problems",
-                        "link-delayed"
+                        "link-delayed",
+                        "backup-problem"
                     })
             String kind,
 
@@ -64,7 +65,7 @@ final class ClusterAlerts {
     private ClusterAlerts() {}
 
     /** Critical items come first. */
-    static List<Alert> of(NodeReadings readings, Topics.Summary partitions) {
+    static List<Alert> of(NodeReadings readings, Topics.Summary partitions, @Nullable BackupStatus backup) {
         ClusterAlerts items = new ClusterAlerts();
         for (Node node : readings.cluster().nodes().values()) {
             if (!node.up()) {
@@ -84,6 +85,9 @@ final class ClusterAlerts {
         readings.byNode().forEach(items::checkNode);
         readings.byNode().forEach(items::checkOutboxes);
         readings.byNode().values().forEach(items::checkLinks);
+        if (backup != null && backup.problem() != null) {
+            items.warn("backup-problem", null, "The backup is behind: " + backup.problem());
+        }
         return Stream.concat(items.critical.stream(), items.warnings.stream()).toList();
     }
 

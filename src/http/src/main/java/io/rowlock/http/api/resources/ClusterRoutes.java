@@ -27,7 +27,7 @@ public final class ClusterRoutes {
 
     private static final List<Metric> OVERVIEW = Stream.concat(
                     ClusterAlerts.METRICS.stream(),
-                    Stream.of(BrokerMetrics.LEASE_AGE, BrokerMetrics.TOPIC_LOG, BrokerMetrics.DISK_FREE))
+                    Stream.of(BrokerMetrics.BACKUP_AGE, BrokerMetrics.LEASE_AGE, BrokerMetrics.TOPIC_LOG, BrokerMetrics.DISK_FREE))
             .toList();
 
     private static final List<Metric> TRAFFIC =
@@ -45,6 +45,7 @@ public final class ClusterRoutes {
             long underReplicatedPartitions,
             @Schema("Partitions without a leader.") long offlinePartitions,
             List<NodeStatus> nodes,
+            @Schema("Null if the cluster has no bucket.") @Nullable BackupStatus backup,
             @Schema("Critical items come first.") List<ClusterAlerts.Alert> attention) {}
 
     @Schema(name = "Node")
@@ -120,6 +121,7 @@ public final class ClusterRoutes {
                         led.getOrDefault(node.id(), List.of()).size(),
                         replicas.getOrDefault(node.id(), 0)))
                 .toList();
+        BackupStatus backup = BackupStatus.of(stats.backup(), readings);
         return new ClusterOverview(
                 readings.cluster().id(),
                 call.gateway().nodeId(),
@@ -128,7 +130,8 @@ public final class ClusterRoutes {
                 summary.underReplicated(),
                 summary.leaderless(),
                 nodes,
-                ClusterAlerts.of(readings, summary));
+                backup,
+ ClusterAlerts.of(readings, summary, backup));
     }
 
     private static NodeStatus status(Node node, NodeStats.@Nullable Reading reading, int leaders, int replicas) {

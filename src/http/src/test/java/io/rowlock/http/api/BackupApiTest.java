@@ -1,0 +1,44 @@
+package io.rowlock.http.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.broker.BucketInProcess;
+import java.io.IOException;
+import java.util.Map;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import io.rowlock.testkit.wait.Wait;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.http.HttpFixture;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackupApiTest {
+
+    @Test
+    void theOverviewShowsTheBackupAndItsProblem(@TempDir Path data) throws IOException {
+        try (BucketInProcess bucket = new BucketInProcess()) {
+            bucket.fail("access denied");
+            try (HttpFixture fixture = new HttpFixture(data, 1, Map.of(), bucket.config())) {
+                ApiClient api = ApiClient.serve(fixture, 1, Map.of());
+                api.produce(api.topic("orders", 1), "{'value':'a'}");
+                Wait.await("the overview shows the failure").untilAsserted(() -> {
+                    JsonNode cluster = api.get("/cluster");
+                    assertThat(cluster.get("attention").findValuesAsText("kind")).containsExactly("backup-problem");
+                    assertThat(cluster.at("/backup/problem").asText()).contains("access denied");
+                    assertThat(cluster.at("/backup/recoverableAtMs").isNull()).isTrue();
+                });
+
+                long recovered = System.currentTimeMillis();
+                bucket.recover();
+                Wait.await("the overview shows a complete backup").untilAsserted(() -> {
+                    JsonNode cluster = api.get("/cluster");
+                    assertThat(cluster.get("attention")).isEmpty();
+                    assertThat(cluster.at("/backup/location").asText()).isEqualTo("memory:");
+                    assertThat(cluster.at("/backup/bytes").asLong()).isPositive();
+                    assertThat(cluster.at("/backup/ageMs").isNumber()).isTrue();
+                    assertThat(cluster.at("/backup/recoverableAtMs").asLong()).isGreaterThan(recovered);
+                });
+            }
+        }
+    }
+}
