@@ -182,3 +182,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Link {{ $labels.link }} has {{ $value }} problems, which rowlock link status lists"
+      - alert: RowlockBackupFallsBehind
+        expr: max(rowlock_backup_age_seconds) > 900
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A restore from the bucket would lose the last {{ $value | humanizeDuration }}"
+      - alert: RowlockBucketRequestsFail
+        expr: sum by (instance) (rate(rowlock_bucket_failures_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Requests from {{ $labels.instance }} to the bucket fail"

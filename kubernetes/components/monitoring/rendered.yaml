@@ -245,6 +245,21 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: RowlockBackupFallsBehind
+      annotations:
+        summary: A restore from the bucket would lose the last {{ $value | humanizeDuration
+          }}
+      expr: max(rowlock_backup_age_seconds) > 900
+      for: 5m
+      labels:
+        severity: warning
+    - alert: RowlockBucketRequestsFail
+      annotations:
+        summary: Requests from {{ $labels.instance }} to the bucket fail
+      expr: sum by (instance) (rate(rowlock_bucket_failures_total[5m])) > 0
+      for: 10m
+      labels:
+        severity: warning
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
