@@ -1,5 +1,6 @@
 package io.rowlock.embedded;
 
+import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.security.acl.Acl;
@@ -204,7 +205,12 @@ public final class EmbeddedBrokerBuilder {
                     (set, declared) -> set.isBlank() ? declared : declared + ";" + set);
         }
         try {
-            return BrokerSettings.of(all);
+            BrokerSettings checked = BrokerSettings.of(all);
+            if (checked.hasBucket()) {
+                throw new InvalidSettingException(
+                        TieringConfigs.SYSTEM_ENABLE.name(), "an embedded broker has no bucket; leave it out, or write false");
+            }
+            return checked;
         } catch (InvalidSettingException e) {
             throw new EmbeddedBrokerException(e.settingName() + ": " + e.getMessage(), e);
         }
