@@ -64,7 +64,7 @@ final class LogContents {
     }
 
     void setEpochs(LeaderEpochs changed) {
-        if (changed != epochs) {
+        if (!changed.equals(epochs)) {
             epochs = changed;
             sync.epochsChanged();
         }
@@ -73,7 +73,7 @@ final class LogContents {
     /** Records that leader epoch {@code epoch} begins at {@code startOffset}. */
     void assignEpochStart(int epoch, long startOffset) {
         LeaderEpochs assigned = epochs.assign(epoch, startOffset);
-        if (assigned != epochs) {
+        if (!assigned.equals(epochs)) {
             epochs = assigned;
             sync.epochAssigned();
         }

@@ -467,7 +467,7 @@ public final class LogRecovery {
     }
 
     private void setEpochs(LeaderEpochs changed) {
-        epochsChanged |= changed != epochs;
+        epochsChanged |= !changed.equals(epochs);
         epochs = changed;
     }
 
