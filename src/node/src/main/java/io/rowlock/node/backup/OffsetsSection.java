@@ -42,7 +42,6 @@ record OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
             out.writeLong(each.topicId().getLeastSignificantBits());
             out.writeInt(each.partition());
             out.writeLong(each.offset());
-            out.writeInt(each.leaderEpoch());
             writeText(each.metadata(), out);
         }
         return bytes.toByteArray();
@@ -63,7 +62,6 @@ record OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
                     new UUID(in.readLong(), in.readLong()),
                     in.readInt(),
                     in.readLong(),
-                    in.readInt(),
                     readText(in)));
         }
         return new OffsetsSection(nextProducerId, offsets);

@@ -1,11 +1,13 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.log.check.LogFormats;
 import io.rowlock.log.directory.DirectoryOwner;
 import io.rowlock.ports.Disk;
 import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.store.jdbc.DatabaseContents;
+import io.rowlock.store.metadata.ClusterRestore;
 import io.rowlock.store.schema.SchemaMigration;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +54,12 @@ record ClusterGuard(Path directory, int nodeId, @Nullable String clusterId, bool
     @Override
     public void check(Connection connection) throws SQLException {
         DatabaseContents database = DatabaseContents.read(connection);
+        RestoreOrigin origin = database.topics() == 0 ? ClusterRestore.origin(connection) : null;
+        if (origin != null && !origin.finished()) {
+            throw new StartupException(
+                    ExitCode.DATABASE,
+                    "A restore into the database is incomplete: repeat the command 'restore', and then start the nodes.");
+        }
         check(database);
         // The node would report empty logs, and a replica that lacks acknowledged records could be elected.
         if (!used && database.topics() > 0 && DatabaseContents.awaitsDirectoryOf(connection, nodeId)) {

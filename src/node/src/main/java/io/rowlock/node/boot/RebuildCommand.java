@@ -124,18 +124,7 @@ final class RebuildCommand implements Callable<Integer> {
         if (nodes.stream().anyMatch(id -> id < 0) || withoutNodes.stream().anyMatch(id -> id < 0)) {
             throw new ParameterException(spec.commandLine(), "A node id is negative: write numbers of 0 or more.");
         }
-        for (String argument : settingArguments) {
-            // A mistyped --dry-run=true must not pass as a setting.
-            if (!argument.startsWith("--rowlock.") && !argument.startsWith("--quarkus.")) {
-                throw new ParameterException(
-                        spec.commandLine(), "Unknown option '" + argument.replaceFirst("(?s)=.*", "") + "'.");
-            }
-        }
-        try {
-            SettingArguments.apply(settingArguments);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
-        }
+        SettingArguments.applyTo(spec, settingArguments);
     }
 
     private void run(NodeSettings settings) throws Exception {
@@ -165,7 +154,7 @@ final class RebuildCommand implements Callable<Integer> {
         if (embedded && dryRun && !EmbeddedPostgres.existsIn(home)) {
             rebuild.preview();
         } else {
-            RebuildApplication.execute(rebuild, settings, embedded ? new EmbeddedPostgresStep(home) : null);
+            DatabaseApplication.execute(rebuild::run, settings, embedded ? new EmbeddedPostgresStep(home) : null);
         }
     }
 

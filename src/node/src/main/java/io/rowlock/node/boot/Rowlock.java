@@ -49,6 +49,7 @@ public final class Rowlock {
             List<Object> commands = new ArrayList<>(ClientCommands.all(terminal));
             commands.add(new SqlCommand(terminal));
             commands.add(new RebuildCommand());
+            commands.add(new RestoreCommand());
             System.exit(RowlockCommand.execute(out, err, Rowlock::report, commands, args));
         }
         OutOfMemoryExit.install();

@@ -2,10 +2,19 @@ package io.rowlock.node.command;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.log.check.CheckCommand;
+import io.rowlock.node.backup.BackupException;
+import io.rowlock.node.backup.BucketCheck;
+import io.rowlock.node.bucket.BucketSettings;
+import io.rowlock.node.bucket.ObjectStores;
+import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.WorkerPool;
+import io.rowlock.ports.objects.ObjectStore;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -14,22 +23,35 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.Unmatched;
 
-/** Parses the arguments of {@link CheckCommand}. */
+/** Parses the arguments of {@link CheckCommand} and of {@link BucketCheck}. */
 @RegisterForReflection
 @Command(
         name = "check",
-        customSynopsis = "rowlock check DIRECTORY [--topic NAME] [--partition NUMBER] [--segments] [--json]",
-        description = "Verify the data directory of a stopped node. Changes nothing.",
+        customSynopsis = {
+            "rowlock check DIRECTORY [--topic NAME] [--partition NUMBER] [--segments] [--json]",
+            "       rowlock check --bucket URL [--cluster ID] [--SETTING=VALUE]..."
+        },
+        description = "Verify the data directory of a stopped node, or the newest backup in a bucket. Changes nothing.",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:No damage", "1:Damage found", "2:The directory could not be checked"})
+        exitCodeList = {"0:No damage", "1:Damage found", "2:The directory or the bucket could not be checked"})
 final class CheckSubcommand implements Callable<Integer> {
 
     @Spec
     CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "DIRECTORY", description = "The data directory.")
-    Path directory = Path.of("");
+    @Parameters(paramLabel = "DIRECTORY", arity = "0..1", description = "The data directory.")
+    @Nullable
+    Path directory;
+
+    @Option(names = "--bucket", paramLabel = "URL", description = "Check the backup at this rowlock.object-storage.url.")
+    @Nullable
+    String bucket;
+
+    @Option(names = "--cluster", paramLabel = "ID", description = "Needed if the URL has several clusters.")
+    @Nullable
+    String cluster;
 
     @Option(names = "--topic", paramLabel = "NAME", description = "Check only this topic.")
     @Nullable
@@ -45,14 +67,48 @@ final class CheckSubcommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object instead of text.")
     boolean json;
 
+    @Unmatched
+    List<String> settingArguments = new ArrayList<>();
+
     @Override
     public Integer call() throws Exception {
+        if (bucket != null) {
+            return checkBucket(bucket);
+        }
+        if (directory == null) {
+            throw new ParameterException(spec.commandLine(), "Name a DIRECTORY, or a backup with --bucket.");
+        }
+        if (cluster != null || !settingArguments.isEmpty()) {
+            String extra = cluster != null ? "--cluster" : settingArguments.get(0).replaceFirst("(?s)=.*", "");
+            throw new ParameterException(spec.commandLine(), "The check of a directory does not take '" + extra + "'.");
+        }
         CheckCommand.Options options = options();
         int threads = Runtime.getRuntime().availableProcessors();
         try (WorkerPool workers = new WorkerPool("rowlock-check", threads, Throwable::printStackTrace)) {
             return new CheckCommand(new RealDisk(), new SystemClock(), workers, System.out, System.err)
                     .run(directory, options);
         }
+    }
+
+    private int checkBucket(String url) throws InterruptedException {
+        if (directory != null || topic != null || partition != null || segments || json) {
+            throw new ParameterException(spec.commandLine(), "--bucket takes only --cluster and settings.");
+        }
+        SettingArguments.applyTo(spec, settingArguments);
+        System.setProperty("rowlock.object-storage.url", url);
+        BucketSettings settings = NodeConfigReader.read().settings().bucket();
+        if (settings == null) {
+            throw new ParameterException(spec.commandLine(), "--bucket is empty: write the backup's URL.");
+        }
+        try (ObjectStore store = ObjectStores.open(settings)) {
+            boolean intact = new BucketCheck(store, new SystemClock(), spec.commandLine().getOut()).run(cluster);
+            return intact ? CheckCommand.INTACT : CheckCommand.DAMAGED;
+        } catch (BackupException e) {
+            spec.commandLine().getErr().println(e.getMessage());
+        } catch (IOException e) {
+            spec.commandLine().getErr().println("The backup cannot be checked: " + e.getMessage());
+        }
+        return CheckCommand.NOT_CHECKED;
     }
 
     CheckCommand.Options options() {

@@ -4,11 +4,9 @@ import java.util.UUID;
 
 /**
  * A group's progress in one partition, as a backup has it. The strings are in their stored form.
- *
- * @param leaderEpoch -1 if it is unknown
  */
 public record SavedOffset(
-        Kind kind, String groupId, UUID topicId, int partition, long offset, int leaderEpoch, String metadata) {
+        Kind kind, String groupId, UUID topicId, int partition, long offset, String metadata) {
 
     /** The names are part of the backup's format. */
     public enum Kind {
@@ -21,6 +19,6 @@ public record SavedOffset(
 
     /** The same offset, or {@code end} if that is lower. */
     public SavedOffset atMost(long end) {
-        return offset <= end ? this : new SavedOffset(kind, groupId, topicId, partition, end, -1, metadata);
+        return offset <= end ? this : new SavedOffset(kind, groupId, topicId, partition, end, metadata);
     }
 }

@@ -1,23 +1,54 @@
 package io.rowlock.store.group;
 
+import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
+import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.store.jdbc.Sql;
 import java.util.List;
 import java.util.UUID;
 
-/** The SQL that reads the offsets of all groups for a backup. */
+/** The SQL that reads the offsets of all groups for a backup, and writes them in a restore. */
 public final class SavedOffsetRows {
 
     /** One statement has one snapshot, and takes no row lock. */
     private static final String READ = """
             SELECT * FROM (
                 SELECT CASE WHEN p.group_id IS NULL THEN 'COMMITTED' ELSE 'POSITION' END AS kind,
-                    group_id, topic_id, partition_index, o.committed_offset, o.leader_epoch, o.metadata
+                    group_id, topic_id, partition_index, o.committed_offset, o.metadata
                 FROM rowlock.group_offset AS o
                 LEFT JOIN rowlock.current_position AS p USING (group_id, topic_id, partition_index)
                 UNION ALL
-                SELECT 'SHARE', group_id, topic_id, partition_index, start_offset, -1, '' FROM rowlock.share_partition
+                SELECT 'SHARE', group_id, topic_id, partition_index, start_offset, '' FROM rowlock.share_partition
             ) AS saved
             ORDER BY group_id COLLATE "C", topic_id, partition_index, kind
+            """;
+
+    /** A classic group without members becomes a consumer group or a streams group when its first member joins. */
+    private static final String WRITE = """
+            WITH given AS MATERIALIZED (
+                SELECT *
+                FROM unnest(?::text[], ?::smallint[], ?::text[], ?::uuid[], ?::integer[], ?::bigint[], ?::text[])
+                    AS g (kind, slot, group_id, topic_id, partition_index, next_offset, metadata)
+            ), groups AS MATERIALIZED (
+                SELECT group_id, slot, bool_and(kind = 'SHARE') AS shares FROM given GROUP BY group_id, slot
+            ), classic_groups AS (
+                INSERT INTO rowlock.consumer_group (group_id, slot) SELECT group_id, slot FROM groups WHERE NOT shares
+            ), share_groups AS (
+                INSERT INTO rowlock.consumer_group (
+                    group_id, slot, group_type, protocol_type, generation, assignment_epoch, subscribed_topics, topics_hash,
+                    metadata_version, details)
+                SELECT group_id, slot, 'share', 'share', 1, 1, '{}', 0, 0, '' FROM groups WHERE shares
+            ), committed AS (
+                INSERT INTO rowlock.committed_offset (
+                    group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at)
+                SELECT group_id, topic_id, partition_index, next_offset, -1, metadata, statement_timestamp()
+                FROM given WHERE kind = 'COMMITTED'
+            ), positions AS (
+                INSERT INTO rowlock.consumer_position (group_id, topic_id, partition_index, next_offset, max_epoch, updated_at)
+                SELECT group_id, topic_id, partition_index, next_offset, leader_epoch, statement_timestamp()
+                FROM given JOIN rowlock.topic_partition USING (topic_id, partition_index) WHERE kind = 'POSITION'
+            )
+            INSERT INTO rowlock.share_partition (group_id, topic_id, partition_index, start_offset)
+            SELECT group_id, topic_id, partition_index, next_offset FROM given WHERE kind = 'SHARE'
             """;
 
     private SavedOffsetRows() {}
@@ -32,7 +63,19 @@ public final class SavedOffsetRows {
                         row.getObject(3, UUID.class),
                         row.getInt(4),
                         row.getLong(5),
-                        row.getInt(6),
-                        row.getString(7)));
+                        row.getString(6)));
+    }
+
+    /** Writes offsets into a database without groups. The groups have no members, and the retention of their offsets starts now. */
+    public static void write(Sql sql, List<SavedOffset> offsets) {
+        sql.update(
+                WRITE,
+                Sql.column("text", offsets, each -> each.kind().name()),
+                Sql.shorts(offsets, each -> CoordinatorSlots.of(StoredText.decodeGroupId(each.groupId()), CoordinatorSlots.COUNT)),
+                Sql.column("text", offsets, SavedOffset::groupId),
+                Sql.column("uuid", offsets, SavedOffset::topicId),
+                Sql.ints(offsets, SavedOffset::partition),
+                Sql.longs(offsets, SavedOffset::offset),
+                Sql.column("text", offsets, SavedOffset::metadata));
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
@@ -41,7 +42,7 @@ final class EntryRestoreRules {
             AuthenticatingNodes.ANY.name(),
             ClusterSecret.STORED.name(),
             RestoredRights.STORED.name(),
-            CopyHistory.STORED.name(), BackupState.STORED.name(), DeletedRecords.STORED.name(),
+            CopyHistory.STORED.name(), BackupState.STORED.name(), DeletedRecords.STORED.name(), RestoreOrigin.STORED.name(),
             ProducerIdFloor.STORED.name());
 
     private final MetadataTransaction tx;

@@ -18,20 +18,27 @@ import java.sql.SQLException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a {@link Rebuild} inside Quarkus, so that it connects and migrates exactly as a node does. Opens no port. */
+/** Runs a rebuild or a restore inside Quarkus, so that it connects and migrates exactly as a node does. Opens no port. */
 @Singleton
-public class RebuildApplication implements QuarkusApplication {
+public class DatabaseApplication implements QuarkusApplication {
 
-    private static final System.Logger LOG = System.getLogger(RebuildApplication.class.getName());
+    private static final System.Logger LOG = System.getLogger(DatabaseApplication.class.getName());
 
     /** A run waits for the transaction of another run. */
     private static final String LOCK_TIMEOUT = "10min";
 
+    /** The work of a command. */
+    interface Task {
+        /** @param dataSource without a limit on the duration of statements */
+        void run(DataSource dataSource, Rebuild.Migration migration) throws SQLException, InterruptedException;
+    }
+
     private record Job(
-            Rebuild rebuild,
+            Task task,
             NodeSettings settings,
             @Nullable EmbeddedPostgresStep embedded,
             StartupSteps steps,
@@ -44,21 +51,21 @@ public class RebuildApplication implements QuarkusApplication {
     private final Pools pools;
     private final Flyway flyway;
 
-    RebuildApplication(AgroalDataSource dataSource, Pools pools, Flyway flyway) {
+    DatabaseApplication(AgroalDataSource dataSource, Pools pools, Flyway flyway) {
         this.dataSource = dataSource;
         this.pools = pools;
         this.flyway = flyway;
     }
 
     /**
-     * Starts Quarkus, runs the rebuild and stops Quarkus again.
+     * Starts Quarkus, runs the task and stops Quarkus again.
      *
      * @param embedded null if a database is configured
      * @throws ExecutionException with the failure as its cause
      */
-    static void execute(Rebuild rebuild, NodeSettings settings, @Nullable EmbeddedPostgresStep embedded)
+    static void execute(Task task, NodeSettings settings, @Nullable EmbeddedPostgresStep embedded)
             throws Exception {
-        Job job = new Job(rebuild, settings, embedded, new StartupSteps(new SystemClock()), new CompletableFuture<>());
+        Job job = new Job(task, settings, embedded, new StartupSteps(new SystemClock()), new CompletableFuture<>());
         current = job;
         System.setProperty("quarkus.http.host-enabled", "false");
         try {
@@ -66,10 +73,10 @@ public class RebuildApplication implements QuarkusApplication {
                 job.steps().start(embedded);
             }
             Quarkus.run(
-                    RebuildApplication.class,
+                    DatabaseApplication.class,
                     (code, failure) -> job.outcome()
                             .completeExceptionally(Objects.requireNonNullElseGet(
-                                    failure, () -> new IllegalStateException("Quarkus ended before the rebuild"))));
+                                    failure, () -> new IllegalStateException("Quarkus ended before the command"))));
         } finally {
             job.steps().stop();
         }
@@ -89,7 +96,7 @@ public class RebuildApplication implements QuarkusApplication {
         Job job = Objects.requireNonNull(current);
         try (SystemScheduler scheduler = new SystemScheduler(
                 "rowlock-scheduler", thrown -> LOG.log(System.Logger.Level.ERROR, "A scheduled task failed", thrown))) {
-            rebuild(job, scheduler);
+            runTask(job, scheduler);
             job.outcome().complete(null);
         } catch (RuntimeException | InterruptedException e) {
             // Quarkus would print a stack trace.
@@ -98,14 +105,14 @@ public class RebuildApplication implements QuarkusApplication {
         return ExitCode.OK.code();
     }
 
-    private void rebuild(Job job, SystemScheduler scheduler) throws InterruptedException {
-        // The rebuild inspects the database itself before it migrates.
+    private void runTask(Job job, SystemScheduler scheduler) throws InterruptedException {
+        // The task inspects the database itself before it migrates.
         SchemaMigration migration = new SchemaMigration(dataSource, flyway, connection -> {});
         DatabaseStep database =
                 DatabaseStep.of(job.settings(), job.embedded(), new SystemClock(), scheduler, pools, migration);
         try (AgroalDataSource unlimited = DirectConnections.withoutTimeouts(dataSource, LOCK_TIMEOUT)) {
             if (database.connect()) {
-                job.rebuild().run(unlimited, database::migrate);
+                job.task().run(unlimited, database::migrate);
             }
         } catch (SQLException e) {
             throw database.unusable(DatabaseProblem.of(e));

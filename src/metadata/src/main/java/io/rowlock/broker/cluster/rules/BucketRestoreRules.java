@@ -1,0 +1,83 @@
+package io.rowlock.broker.cluster.rules;
+
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.feature.FeatureRules;
+import io.rowlock.broker.cluster.feature.NodeFeatures;
+import io.rowlock.broker.cluster.image.MetadataEntries;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.CopyHistory;
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
+import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
+import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
+import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
+import io.rowlock.broker.cluster.security.AuthenticatingNodes;
+import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.RestoredRights;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Writes the metadata of a backup into a store that no node has used.
+ *
+ * <p>Unlike with {@link RestoreRules}, the partitions wait for no report. All replicas are empty, and whichever ISR member registers
+ * first leads. It downloads the records before it serves them, because the {@link BackupState} names a manifest.
+ */
+public final class BucketRestoreRules {
+
+    /** These describe the nodes and the history of the original cluster. */
+    private static final MetadataEntries OMITTED = MetadataEntries.NONE.only(Set.of(
+            NodeFeatures.DECLARED.name(),
+            AuthenticatingNodes.ANY.name(),
+            ClusterSecret.STORED.name(),
+            RestoredRights.STORED.name(),
+            CopyHistory.STORED.name()));
+
+    private BucketRestoreRules() {}
+
+    /** Records the chosen backup, so that another run continues with it. */
+    public static void begin(MetadataTransaction tx, RestoreOrigin origin) {
+        origin.storeIn(tx.entries());
+    }
+
+    /**
+     * @param image with the partitions as they are to be stored
+     * @param nextProducerId of the original cluster, at about the time of the backup
+     * @param backup of the manifest that the new cluster continues. Its timeline is replaced
+     */
+    public static void finish(MetadataTransaction tx, MetadataImage image, long nextProducerId, BackupState backup) {
+        createTopics(tx, image);
+        tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
+
+        TransactionEntries entries = tx.entries();
+        entries.replaceAll(image.entries().replace(OMITTED));
+        LinkDefinition.in(image).values().stream()
+                .filter(link -> link.mode() == LinkDefinition.Mode.RUNNING)
+                .forEach(link -> link.with(LinkDefinition.Mode.PAUSED).storeIn(entries));
+        FeatureRules.raise(entries, new FeatureLevels(Map.of(Feature.OBJECT_STORAGE.featureName(), 1)));
+
+        long floor = Math.max(nextProducerId, ProducerIdFloor.of(image)) + RollbackCheck.PRODUCER_IDS_MARGIN;
+        tx.add(new ProducerIdsAllocated(floor));
+        ProducerIdFloor.set(entries, floor);
+        new BackupState(backup.manifest(), floor, backup.recoverableAtMillis(), backup.bytes(), backup.location(), "")
+                .storeIn(entries);
+        new RestoreOrigin(image.clusterId(), backup.manifest(), true).storeIn(entries);
+    }
+
+    private static void createTopics(MetadataTransaction tx, MetadataImage image) {
+        Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
+        for (TopicInfo topic : image.topics()) {
+            topic.partitions().forEach(info -> partitions.put(new PartitionId(topic.id(), info.index()), info));
+        }
+        tx.add(new TopicsCreated(image.topics().stream().map(StoredTopic::of).toList()));
+        tx.add(new PartitionsCreated(partitions));
+    }
+}
