@@ -15,7 +15,7 @@
   <description>The Quarkus application</description>
 
   <properties>
-    <tests.standalone>%regex[io/rowlock/(cli/.*|node/((command|tls)/.*|Architecture))Test.class]</tests.standalone>
+    <tests.standalone>%regex[io/rowlock/(cli/.*|node/((bucket|command|tls)/.*|Architecture))Test.class]</tests.standalone>
   </properties>
 
   <dependencies>
@@ -108,6 +108,29 @@
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
+    </dependency>
+    <!-- For buckets on S3 servers. The JDK's HTTP client is enough for the few blocking requests. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
     </dependency>
   </dependencies>
 

@@ -19,6 +19,6 @@ public final class ObjectStores {
         if (url instanceof BucketUrl.Directory directory) {
             return new DirectoryObjectStore(directory.path(), used);
         }
-        throw new IllegalArgumentException("No adapter for " + url);
+        return S3ObjectStore.open(settings, (BucketUrl.S3) url);
     }
 }

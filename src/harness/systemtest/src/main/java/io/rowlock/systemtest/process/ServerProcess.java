@@ -83,6 +83,8 @@ public abstract class ServerProcess implements Brokers, AutoCloseable {
         prepare();
         try {
             ProcessBuilder builder = new ProcessBuilder(command());
+            // Also without Maven, AWS's SDK must not query the machine's metadata service.
+            builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
             builder.environment().putAll(environment);
             process = builder.directory(home.toFile())
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(

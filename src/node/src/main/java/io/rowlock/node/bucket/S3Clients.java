@@ -1,0 +1,57 @@
+package io.rowlock.node.bucket;
+
+import java.net.URI;
+import java.time.Duration;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** Configures AWS's SDK so that it also works with other S3 servers. */
+final class S3Clients {
+
+    static final int ATTEMPTS = 3;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration READ_TIMEOUT = Duration.ofSeconds(20);
+
+    private S3Clients() {}
+
+    /** Blocks while the SDK looks for a region that the settings do not have. It looks for credentials at the first request. */
+    static S3Client create(BucketSettings settings) {
+        S3ClientBuilder builder = S3Client.builder()
+                .defaultsMode(DefaultsMode.STANDARD)
+                .httpClientBuilder(UrlConnectionHttpClient.builder()
+                        .connectionTimeout(CONNECT_TIMEOUT)
+                        .socketTimeout(READ_TIMEOUT))
+                .overrideConfiguration(client -> client.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                        .maxAttempts(ATTEMPTS)
+                        .build()))
+                // Many servers reject checksums in trailers, and Rowlock's objects have their own.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                // DeleteObjects needs a checksum, and older servers know only Content-MD5.
+                .addPlugin(LegacyMd5Plugin.create())
+                .putAuthScheme(new UnsignedUploads());
+        if (settings.endpoint() != null) {
+            builder.endpointOverride(URI.create(settings.endpoint()))
+                    .forcePathStyle(true)
+                    .region(Region.US_EAST_1);
+        }
+        if (settings.region() != null) {
+            builder.region(Region.of(settings.region()));
+        }
+        if (settings.accessKey() != null && settings.secretKey() != null) {
+            builder.credentialsProvider(StaticCredentialsProvider.create(
+                    AwsBasicCredentials.create(settings.accessKey(), settings.secretKey())));
+        }
+        return builder.build();
+    }
+}

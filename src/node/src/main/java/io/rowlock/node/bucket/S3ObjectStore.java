@@ -1,0 +1,276 @@
+package io.rowlock.node.bucket;
+
+import io.rowlock.ports.objects.ObjectStore;
+import java.io.ByteArrayInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.nio.file.NoSuchFileException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.exception.NonRetryableException;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Error;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** A prefix in a bucket of an S3 server. The first request creates the SDK's client, so that opening can neither block nor fail. */
+final class S3ObjectStore implements ObjectStore {
+
+    /** The time for a call with all its attempts, besides the time for its bytes. */
+    private static final Duration BASE_TIMEOUT = Duration.ofSeconds(45);
+
+    private static final long SLOWEST_BYTES_PER_SECOND = 256 << 10;
+    private static final long TRANSFER_SECONDS_MAX = 900;
+    private static final int BAD_REQUEST = 400;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final int NOT_IMPLEMENTED = 501;
+    private static final String NO_SUCH_KEY = "NoSuchKey";
+
+    private final BucketSettings settings;
+    private final BucketUrl.S3 url;
+    private final LongFunction<Duration> timeouts;
+    private final Object creation = new Object();
+    private volatile @Nullable S3Client client;
+    private volatile boolean closed;
+
+    /** @param timeouts the time limit of a call, by the bytes that it may transfer */
+    S3ObjectStore(BucketSettings settings, BucketUrl.S3 url, LongFunction<Duration> timeouts) {
+        this.settings = settings;
+        this.url = url;
+        this.timeouts = timeouts;
+    }
+
+    /** Returns the interface, so that verifying the caller loads neither this class nor the SDK. */
+    static ObjectStore open(BucketSettings settings, BucketUrl.S3 url) {
+        return new S3ObjectStore(settings, url, bytes -> BASE_TIMEOUT.plusSeconds(Math.min(TRANSFER_SECONDS_MAX, bytes / SLOWEST_BYTES_PER_SECOND)));
+    }
+
+    @Override
+    public void put(String key, List<byte[]> parts) throws IOException {
+        long size = parts.stream().mapToLong(part -> part.length).sum();
+        PutObjectRequest request = PutObjectRequest.builder()
+                .bucket(url.bucket())
+                .key(url.prefix() + key)
+                .overrideConfiguration(timeoutFor(size))
+                .build();
+        RequestBody body = RequestBody.fromContentProvider(() -> concatenate(parts), size, "application/octet-stream");
+        send("write " + key + " to", null, s3 -> s3.putObject(request, body));
+    }
+
+    private static InputStream concatenate(List<byte[]> parts) {
+        return new SequenceInputStream(Collections.enumeration(
+                parts.stream().map(ByteArrayInputStream::new).toList()));
+    }
+
+    @Override
+    public byte[] get(String key, long position, int length) throws IOException {
+        // HTTP has no empty range.
+        int requested = Math.max(1, length);
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(url.bucket())
+                .key(url.prefix() + key)
+                .range("bytes=" + position + "-" + (position + requested - 1))
+                .overrideConfiguration(timeoutFor(length))
+                .build();
+        byte[] bytes = send("read " + key + " from", key, s3 -> {
+            try {
+                return s3.getObject(request, (response, body) -> read(response, body, position, requested));
+            } catch (S3Exception e) {
+                if (e.statusCode() == RANGE_NOT_SATISFIABLE) {
+                    return new byte[0];
+                }
+                throw e;
+            }
+        });
+        return length == 0 ? new byte[0] : bytes;
+    }
+
+    /** A connection that breaks is retried. It must not look like a short object, which the caller would report as damaged. */
+    private static byte[] read(GetObjectResponse response, AbortableInputStream body, long position, int length) {
+        Long size = response.contentLength();
+        String range = response.contentRange();
+        boolean empty = size != null && size == 0;
+        if (!empty && !(range == null ? position == 0 : range.startsWith("bytes " + position + "-"))) {
+            body.abort();
+            throw NonRetryableException.create("The server ignores the range of a request");
+        }
+        try {
+            if (size == null) {
+                return body.readNBytes(length);
+            }
+            byte[] bytes = new byte[(int) Math.min(size, length)];
+            int count = body.readNBytes(bytes, 0, bytes.length);
+            if (count < bytes.length) {
+                throw new EOFException("The response ended after " + count + " of " + bytes.length + " bytes");
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw RetryableException.create("Cannot read the response", e);
+        }
+    }
+
+    /** A server may return a short page although more keys follow. */
+    @Override
+    public List<String> list(String prefix, String after) throws IOException {
+        List<String> keys = new ArrayList<>();
+        String token = null;
+        while (true) {
+            ListObjectsV2Request request = ListObjectsV2Request.builder()
+                    .bucket(url.bucket())
+                    .prefix(url.prefix() + prefix)
+                    .startAfter(after.compareTo(prefix) > 0 ? url.prefix() + after : null)
+                    .continuationToken(token)
+                    .maxKeys(KEYS_MAX)
+                    .overrideConfiguration(timeoutFor(0))
+                    .build();
+            ListObjectsV2Response page = send("list", null, s3 -> s3.listObjectsV2(request));
+            if (page.isTruncated() == null) {
+                throw new IOException("Cannot list " + location()
+                        + ": the response is not from an S3 server. Check rowlock.object-storage.endpoint");
+            }
+            page.contents().stream()
+                    .map(object -> object.key())
+                    // Consoles and some servers represent a folder as an object.
+                    .filter(key -> key.startsWith(request.prefix()) && !key.endsWith("/"))
+                    .map(key -> key.substring(url.prefix().length()))
+                    .filter(key -> key.compareTo(after) > 0)
+                    .limit(KEYS_MAX - keys.size())
+                    .forEach(keys::add);
+            if (keys.size() == KEYS_MAX || !page.isTruncated()) {
+                return keys;
+            }
+            token = page.nextContinuationToken();
+            if (token == null || token.equals(request.continuationToken())) {
+                throw new IOException("Cannot list " + location()
+                        + ": the server does not continue a truncated listing. Use a server that supports ListObjectsV2");
+            }
+        }
+    }
+
+    @Override
+    public void delete(List<String> keys) throws IOException {
+        if (keys.isEmpty()) {
+            return;
+        }
+        List<ObjectIdentifier> objects = keys.stream()
+                .map(key -> ObjectIdentifier.builder().key(url.prefix() + key).build())
+                .toList();
+        DeleteObjectsRequest request = DeleteObjectsRequest.builder()
+                .bucket(url.bucket())
+                .delete(delete -> delete.objects(objects).quiet(true))
+                .overrideConfiguration(timeoutFor(0))
+                .build();
+        List<S3Error> errors = send("delete objects from", null, s3 -> s3.deleteObjects(request)).errors().stream()
+                .filter(error -> !NO_SUCH_KEY.equals(error.code()))
+                .toList();
+        if (!errors.isEmpty()) {
+            throw new IOException("Cannot delete " + errors.size() + " of " + keys.size() + " objects from "
+                    + location() + ": the server responds with " + errors.get(0).code() + " for "
+                    + errors.get(0).key() + ". Allow s3:DeleteObject");
+        }
+    }
+
+    @Override
+    public void copyFrom(ObjectStore source, String sourceKey, String key, int length) throws IOException {
+        boolean copied = source instanceof S3ObjectStore other
+                && Objects.equals(other.settings.endpoint(), settings.endpoint())
+                && Objects.equals(other.settings.accessKey(), settings.accessKey())
+                && copyOnServer(other, sourceKey, key, length);
+        if (!copied) {
+            ObjectStore.super.copyFrom(source, sourceKey, key, length);
+        }
+    }
+
+    /** Returns false if the server cannot copy, or rejects the copy without a clear cause, as SeaweedFS does for a missing source. */
+    private boolean copyOnServer(S3ObjectStore other, String sourceKey, String key, int length) throws IOException {
+        CopyObjectRequest request = CopyObjectRequest.builder()
+                .sourceBucket(other.url.bucket())
+                .sourceKey(other.url.prefix() + sourceKey)
+                .destinationBucket(url.bucket())
+                .destinationKey(url.prefix() + key)
+                .overrideConfiguration(timeoutFor(length))
+                .build();
+        return send("copy " + other.url + "/" + sourceKey + " to", sourceKey, s3 -> {
+            try {
+                s3.copyObject(request);
+                return true;
+            } catch (S3Exception e) {
+                if (e.statusCode() == BAD_REQUEST || e.statusCode() == NOT_IMPLEMENTED) {
+                    return false;
+                }
+                throw e;
+            }
+        });
+    }
+
+    private AwsRequestOverrideConfiguration timeoutFor(long bytes) {
+        return AwsRequestOverrideConfiguration.builder()
+                .apiCallTimeout(timeouts.apply(bytes))
+                .build();
+    }
+
+    /** @param readKey the object that the request reads, if any */
+    private <T> T send(String action, @Nullable String readKey, Function<S3Client, T> request) throws IOException {
+        try {
+            return request.apply(client());
+        } catch (SdkException e) {
+            if (readKey != null && S3Failures.codeOf(e).equals(NO_SUCH_KEY)) {
+                throw new NoSuchFileException(readKey);
+            }
+            throw S3Failures.describe(action, location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()), e);
+        } catch (RuntimeException e) {
+            // The SDK also throws these, such as for a malformed profile file, or after it has been closed.
+            throw new IOException("Cannot " + action + " " + location() + ": " + e, e);
+        }
+    }
+
+    private S3Client client() throws IOException {
+        synchronized (creation) {
+            if (client == null && !closed) {
+                client = S3Clients.create(settings);
+            }
+            S3Client current = client;
+            if (closed || current == null) {
+                close();
+                throw new IOException("The connection to " + location() + " is closed");
+            }
+            return current;
+        }
+    }
+
+    @Override
+    public String location() {
+        return url.toString();
+    }
+
+    /** Does not wait for the creation of the client, which then closes it. */
+    @Override
+    public synchronized void close() {
+        closed = true;
+        S3Client open = client;
+        client = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.rowlock.node.bucket;
+
+import java.util.concurrent.CompletableFuture;
+import software.amazon.awssdk.http.SdkHttpMethod;
+import software.amazon.awssdk.http.auth.aws.scheme.AwsV4AuthScheme;
+import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
+import software.amazon.awssdk.http.auth.spi.signer.AsyncSignRequest;
+import software.amazon.awssdk.http.auth.spi.signer.AsyncSignedRequest;
+import software.amazon.awssdk.http.auth.spi.signer.SignRequest;
+import software.amazon.awssdk.http.auth.spi.signer.SignedRequest;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.IdentityProvider;
+import software.amazon.awssdk.identity.spi.IdentityProviders;
+
+/**
+ * Signature Version 4 that signs only the headers of an upload. Without TLS, the SDK's own signer computes the SHA-256 of every body,
+ * whatever its settings say.
+ */
+final class UnsignedUploads implements AwsV4AuthScheme, AwsV4HttpSigner {
+
+    private final AwsV4AuthScheme standard = AwsV4AuthScheme.create();
+
+    @Override
+    public String schemeId() {
+        return standard.schemeId();
+    }
+
+    @Override
+    public IdentityProvider<AwsCredentialsIdentity> identityProvider(IdentityProviders providers) {
+        return standard.identityProvider(providers);
+    }
+
+    @Override
+    public AwsV4HttpSigner signer() {
+        return this;
+    }
+
+    @Override
+    public SignedRequest sign(SignRequest<? extends AwsCredentialsIdentity> request) {
+        if (request.request().method() != SdkHttpMethod.PUT || request.payload().isEmpty()) {
+            return standard.signer().sign(request);
+        }
+        SignedRequest headers = standard.signer().sign(withoutBody(request));
+        return headers.toBuilder().payload(request.payload().orElseThrow()).build();
+    }
+
+    private static <T extends AwsCredentialsIdentity> SignRequest<T> withoutBody(SignRequest<T> request) {
+        return request.toBuilder()
+                .payload(null)
+                .putProperty(PAYLOAD_SIGNING_ENABLED, false)
+                .putProperty(CHUNK_ENCODING_ENABLED, false)
+                .build();
+    }
+
+    @Override
+    public CompletableFuture<AsyncSignedRequest> signAsync(AsyncSignRequest<? extends AwsCredentialsIdentity> request) {
+        return standard.signer().signAsync(request);
+    }
+}

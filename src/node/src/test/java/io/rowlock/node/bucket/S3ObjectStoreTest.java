@@ -1,0 +1,217 @@
+package io.rowlock.node.bucket;
+
+import static io.rowlock.node.bucket.ObjectStoreContract.HUGE;
+import static io.rowlock.node.bucket.ObjectStoreContract.parts;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpServer;
+import io.rowlock.ports.objects.ObjectStore;
+import io.rowlock.testkit.port.FreePorts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The requests of the S3 adapter, and its handling of responses that a healthy server does not send. */
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class S3ObjectStoreTest {
+
+    private static final String ACCESS_KEY = "the-access-key";
+
+    private record Request(String line, Headers headers) {}
+
+    private final List<Request> requests = new CopyOnWriteArrayList<>();
+    private volatile HttpHandler handler = exchange -> respond(exchange, 200, "");
+    private HttpServer server;
+    private BucketSettings settings;
+    private ObjectStore store;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            requests.add(new Request(
+                    exchange.getRequestMethod() + " " + exchange.getRequestURI(), exchange.getRequestHeaders()));
+            handler.handle(exchange);
+        });
+        server.start();
+        settings = settingsFor(server.getAddress().getPort());
+        store = ObjectStores.open(settings);
+    }
+
+    private static BucketSettings settingsFor(int port) {
+        return S3ServerContract.settings("s3://bucket/prefix", "http://127.0.0.1:" + port, ACCESS_KEY, "the-secret");
+    }
+
+    @AfterEach
+    void stop() {
+        store.close();
+        server.stop(0);
+    }
+
+    private static void respond(HttpExchange exchange, int status, String body) throws IOException {
+        try (exchange) {
+            exchange.getRequestBody().readAllBytes();
+            byte[] bytes = body.getBytes(UTF_8);
+            exchange.sendResponseHeaders(status, bytes.length == 0 ? -1 : bytes.length);
+            exchange.getResponseBody().write(bytes);
+        }
+    }
+
+    private static String error(String code) {
+        return "<Error><Code>" + code + "</Code><Message>Failed for " + ACCESS_KEY + "</Message></Error>";
+    }
+
+    @Test
+    void anUploadIsNeitherHashedNorChunked() throws IOException {
+        store.put("a/key", parts("ab", "c"));
+
+        assertThat(requests).singleElement().satisfies(request -> {
+            assertThat(request.line()).isEqualTo("PUT /bucket/prefix/a/key");
+            assertThat(request.headers().getFirst("x-amz-content-sha256")).isEqualTo("UNSIGNED-PAYLOAD");
+            assertThat(request.headers().getFirst("Content-Length")).isEqualTo("3");
+            assertThat(request.headers().keySet()).noneMatch(name -> name.matches("(?i).*(checksum|trailer|md5).*"));
+        });
+    }
+
+    @Test
+    void aRetriedUploadSendsAllItsBytesAgain() throws IOException {
+        List<String> bodies = new CopyOnWriteArrayList<>();
+        handler = exchange -> {
+            bodies.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+            respond(exchange, bodies.size() == 1 ? 500 : 200, "");
+        };
+
+        store.put("key", parts("ab", "c"));
+
+        assertThat(bodies).containsExactly("abc", "abc");
+    }
+
+    @Test
+    void theServerCopiesBetweenItsOwnBuckets() throws IOException {
+        handler = exchange -> respond(exchange, 200, "<CopyObjectResult><ETag>1</ETag></CopyObjectResult>");
+
+        try (ObjectStore source = ObjectStores.open(settings.withUrl("s3://other/old"))) {
+            store.copyFrom(source, "from", "to", 100);
+        }
+
+        assertThat(requests).singleElement().satisfies(request -> {
+            assertThat(request.line()).isEqualTo("PUT /bucket/prefix/to");
+            assertThat(request.headers().getFirst("x-amz-copy-source")).isEqualTo("other/old/from");
+        });
+    }
+
+    @Test
+    void aBrokenResponseIsNoShortObject() {
+        handler = exchange -> {
+            exchange.sendResponseHeaders(200, 10);
+            exchange.getResponseBody().write(new byte[4]);
+            exchange.getResponseBody().flush();
+            throw new IOException("The server closes the connection");
+        };
+
+        assertThatThrownBy(() -> store.get("key", 0, HUGE)).isExactlyInstanceOf(IOException.class);
+        assertThat(requests).hasSize(S3Clients.ATTEMPTS);
+    }
+
+    @Test
+    void aResponseWithAnotherRangeIsRejected() {
+        handler = exchange -> respond(exchange, 200, "0123456789");
+
+        assertThatThrownBy(() -> store.get("key", 5, 2)).hasMessageContaining("ignores the range");
+    }
+
+    @Test
+    void aListingContinuesAfterAShortPageAndSkipsFolders() throws IOException {
+        handler = exchange -> respond(exchange, 200, requests.size() == 1 ? """
+                <ListBucketResult><IsTruncated>true</IsTruncated><NextContinuationToken>next</NextContinuationToken>
+                <Contents><Key>prefix/</Key></Contents><Contents><Key>prefix/a</Key></Contents></ListBucketResult>""" : """
+                <ListBucketResult><IsTruncated>false</IsTruncated><Contents><Key>prefix/b</Key></Contents></ListBucketResult>""");
+
+        assertThat(store.list("", "")).containsExactly("a", "b");
+        assertThat(requests.get(1).line()).contains("continuation-token=next");
+    }
+
+    @Test
+    void aPageOfAnotherServiceIsNoEmptyListing() {
+        handler = exchange -> respond(exchange, 200, "<html><body>Welcome</body></html>");
+
+        assertThatThrownBy(() -> store.list("", "")).hasMessageContaining("rowlock.object-storage.endpoint");
+    }
+
+    @Test
+    void aDeleteFailsIfOneObjectRemains() {
+        handler = exchange -> respond(
+                exchange,
+                200,
+                "<DeleteResult><Error><Key>prefix/b</Key><Code>AccessDenied</Code></Error></DeleteResult>");
+
+        assertThatThrownBy(() -> store.delete(List.of("a", "b")))
+                .hasMessageContainingAll("1 of 2 objects", "AccessDenied", "s3:DeleteObject");
+        assertThat(requests.get(0).headers().getFirst("Content-MD5")).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "301, PermanentRedirect, 1, rowlock.object-storage.region",
+        "403, AccessDenied, 1, s3:ListBucket",
+        "403, InvalidAccessKeyId, 1, rowlock.object-storage.access-key",
+        "403, InvalidObjectState, 1, lifecycle rule",
+        "404, NoSuchBucket, 1, Create it",
+        "400, InvalidArgument, 1, the server's log",
+        "500, InternalError, 3, has failed"
+    })
+    void aFailureNamesItsCauseAndItsRemedy(int status, String code, int attempts, String remedy) {
+        handler = exchange -> respond(exchange, status, error(code));
+
+        assertThatThrownBy(() -> store.get("key", 0, 1))
+                .isExactlyInstanceOf(IOException.class)
+                .hasNoCause()
+                .hasMessageContainingAll("Cannot read key from s3://bucket/prefix", status + " " + code, remedy)
+                .hasMessageNotContaining(ACCESS_KEY);
+        assertThat(requests).hasSize(attempts);
+    }
+
+    @Test
+    void anUnreachableServerFailsOnlyRequests() {
+        try (ObjectStore unreachable = ObjectStores.open(settingsFor(FreePorts.take()))) {
+            assertThatThrownBy(() -> unreachable.list("", ""))
+                    .isExactlyInstanceOf(IOException.class)
+                    .hasMessageContainingAll("ConnectException", "rowlock.object-storage.endpoint");
+        }
+    }
+
+    /** The upload is larger than the sockets' buffers, and a write to a socket has no timeout of its own. */
+    @Test
+    void callsEndAlthoughTheServerStalls() {
+        handler = exchange -> {};
+
+        try (ObjectStore impatient =
+                new S3ObjectStore(settings, new BucketUrl.S3("bucket", ""), bytes -> Duration.ofSeconds(1))) {
+            assertThatThrownBy(() -> impatient.get("key", 0, 1)).hasMessageContaining("timed out");
+            assertThatThrownBy(() -> impatient.put("key", Collections.nCopies(64, new byte[1 << 20])))
+                    .hasMessageContaining("timed out");
+        }
+    }
+
+    @Test
+    void aClosedStoreSendsNothing() {
+        store.close();
+
+        assertThatThrownBy(() -> store.list("", "")).hasMessageContaining("is closed");
+        assertThat(requests).isEmpty();
+    }
+}
