@@ -1,6 +1,6 @@
 package io.rowlock.node.backup;
 
-import io.quarkus.agroal.DataSource;
+import javax.sql.DataSource;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.Manifest;
