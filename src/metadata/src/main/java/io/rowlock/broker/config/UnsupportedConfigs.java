@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** Kafka's settings that Rowlock does not use, each with the reason or its replacement. */
 final class UnsupportedConfigs {
 
-    private static final String OWN_TIERS = "tiered storage is built in, and rowlock.object-storage.* configures it";
+    private static final String OWN_TIERS = "tiered storage is built in, and needs only rowlock.object-storage.url";
     private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
     private static final String NO_CONTROLLER =
             "there is no controller quorum and no ZooKeeper; metadata is stored in PostgreSQL";
