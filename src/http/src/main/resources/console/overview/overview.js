@@ -76,7 +76,7 @@ function figures({ nodes, topics, partitions, underReplicatedPartitions, offline
   })
 }
 
-/** @param {Api<'Backup'>} backup */
+/** @param {NonNullable<Api<'Backup'>>} backup */
 const backupFacts = ({ location, manifest, recoverableAtMs, ageMs, bytes: size, problem }) =>
   facts({
     Location: location ?? '–',
