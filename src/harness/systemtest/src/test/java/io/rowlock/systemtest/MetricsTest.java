@@ -2,6 +2,7 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.docs.MarkdownTable;
@@ -58,14 +59,20 @@ class MetricsTest {
             Pattern.compile("- alert: (\\w+)\\n +expr: (?:>-\\n)?(.*?)\\n +(?:for|labels):", Pattern.DOTALL);
     private static final Pattern PANEL = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
-    /** Only a node with a TLS listener reports the expiry of a certificate. */
     @RegisterExtension
     static final Cluster cluster =
-            Cluster.direct("metrics", PemFiles.peerSettings(TestServers.freshHome("metrics-certificates")));
+            Cluster.direct("metrics", settings());
 
     private static Scraped seen = new Scraped();
     private static String topic = "";
     private static String group = "";
+
+    /** Only a node with a TLS listener reports the expiry of a certificate, and only one with a bucket reports the backup. */
+    private static Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>(PemFiles.peerSettings(TestServers.freshHome("metrics-certificates")));
+        settings.put("rowlock.object-storage.url", TestServers.freshHome("metrics-bucket").toUri().toString());
+        return settings;
+    }
 
     @BeforeAll
     static void work(ServerProcess source) {
