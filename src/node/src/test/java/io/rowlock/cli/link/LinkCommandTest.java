@@ -2,6 +2,7 @@ package io.rowlock.cli.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import io.rowlock.broker.ClusterInProcess;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.cli.CommandRun;
@@ -88,6 +89,16 @@ class LinkCommandTest extends OnOneNode {
         assertThat(fail(1, "link status orders")).contains("rowlock link list").doesNotContain("user list");
         atSource().run("link unseal orders");
         atSource().input("e\n").run("produce orders");
+    }
+
+    @Test
+    void aClusterWithoutABucketCopiesATieredTopicWithoutTiering() {
+        String topic = source.create(1, List.of(1), Map.of("remote.storage.enable", "true", "remote.log.copy.disable", "true")).name();
+        CommandRun created = command().run("link create tiered --topic " + topic + " --source " + address());
+        assertThat(created.out() + created.err())
+                .contains("remote.storage.enable is not copied", "remote.log.copy.disable is not copied");
+        awaitCopied("tiered", 0);
+        assertThat(run("topic describe " + topic)).doesNotContain("remote.");
     }
 
     @Test
