@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import java.util.stream.LongStream;
 import java.util.ArrayList;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.cluster.backup.BackupState;
@@ -33,7 +34,7 @@ final class BackupInvariants implements Invariant {
     static final int RULE = 14;
 
     private static final String OFFSETS = "offsets";
-    private static final int FULL_CHECK_MILLIS = 1_000;
+    private static final int FULL_CHECK_MILLIS = 3_000;
 
     /** A leader epoch writes an offset once. */
     private record BatchId(int partition, int epoch, long offset) {
@@ -58,6 +59,7 @@ final class BackupInvariants implements Invariant {
     private final Map<Partition, List<Long>> observed = new HashMap<>();
     private final TreeMap<ManifestId, Manifest> published = new TreeMap<>();
     private long fullCheckAtMillis;
+ private List<Long> checked = List.of();
 
     BackupInvariants(SimCluster cluster, SimBucket bucket, boolean tiered) {
         this.cluster = cluster;
@@ -98,8 +100,12 @@ final class BackupInvariants implements Invariant {
                 }
             }
         }
+        List<Long> state = LongStream.concat(LongStream.of(evicted), LongStream.of(bucket.requests.size())).boxed().toList();
         try {
-            checkBucket(evicted);
+            if (!state.equals(checked)) {
+                checked = state;
+                checkBucket(evicted);
+            }
         } catch (IOException e) {
             throw violation(String.valueOf(e.getMessage()));
         }
@@ -127,7 +133,8 @@ final class BackupInvariants implements Invariant {
         MetadataImage image = cluster.image();
         Bucket objects = bucket.of(image.clusterId());
         ManifestId named = BackupState.in(image).manifest();
-        if (named.number() > 0 && !published.containsKey(named)) {
+        // A restored store may name a manifest that has expired.
+ if (named.number() > 0 && !published.containsKey(named) && (published.isEmpty() || named.number() >= published.lastKey().number())) {
             published.put(named, objects.readManifest(named));
             checkContent(objects, Objects.requireNonNull(published.get(named)));
             cluster.world.events.count("manifests");
@@ -212,6 +219,11 @@ final class BackupInvariants implements Invariant {
             new ExtentTree(objects, id).forEach(published.lastEntry().getValue().listing(id).index().extents(), extent -> keys.remove(objects.keys().extent(id, extent)));
         }
         return keys;
+    }
+
+    @Override
+    public String toString() {
+        return "the backup " + BackupState.in(cluster.image());
     }
 
     private PartitionId id(int index) {

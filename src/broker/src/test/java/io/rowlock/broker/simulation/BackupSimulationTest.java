@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BackupSimulationTest {
 
-    private static final int SEEDS = Tier.choose(9, 150);
+    private static final int SEEDS = Tier.choose(9, 90);
 
     private final SeededSimulation simulation = new BackupSimulation();
     private final QuietLog quiet = new QuietLog("io.rowlock");

@@ -98,7 +98,7 @@ final class ClusterSimulation {
         while (!isRight()) {
             if (passed.compareTo(CALM_MAX) > 0) {
                 throw new AssertionError(
-                        "not all is right " + CALM_MAX.toSeconds() + " s after the last fault: " + cluster);
+                        "not all is right " + CALM_MAX.toSeconds() + " s after the last fault, by " + checks.stream().filter(check -> !check.hasConverged(cluster.topicInfo())).toList() + ": " + cluster);
             }
             // A node that was stopping when the faults ended is down only now.
             cluster.nodes.forEach(SimNode::start);

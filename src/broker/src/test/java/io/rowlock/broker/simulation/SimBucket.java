@@ -26,7 +26,7 @@ final class SimBucket {
     static final Duration INTERVAL = Duration.ofMillis(500);
     static final Duration RETENTION = Duration.ofSeconds(2);
 
-    private static final BackupConfig.Sizes SIZES = new BackupConfig.Sizes(300, 900, 3_000);
+    private static final BackupConfig.Sizes SIZES = new BackupConfig.Sizes(1_000, 2_000, 6_000);
     private static final int TASK_MILLIS_MAX = 30;
     private static final int FAULT_MILLIS_MAX = 6_000;
     private static final int LATE_MILLIS_MAX = 15_000;

@@ -75,7 +75,6 @@ public final class BackupCoordinator {
     }
 
     private CompletionStage<Void> publishNext() {
-        long startedAt = node.clock().wallMillis();
         MetadataImage image = node.image();
         long timeline = ProducerIdFloor.of(image);
         BackupState state = BackupState.in(image);
@@ -84,7 +83,7 @@ public final class BackupCoordinator {
                         ? CompletableFuture.completedFuture(base)
                         : publish(state.manifest(), timeline, base, "").thenApply(done -> base))
                 .thenCompose(base -> barrierFor(base)
-                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting, startedAt).run())
+                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting).run())
                         .thenCompose(result -> publish(base.id(), timeline, result.manifest(), result.problem()).thenRun(() -> onPublished(result))));
     }
 

@@ -53,12 +53,12 @@ final class ManifestRound {
     private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
     private final Map<Integer, String> absences = new ConcurrentHashMap<>();
 
-    ManifestRound(BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier, long startedAtMillis) {
+    ManifestRound(BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier) {
         this.node = node;
         this.cluster = cluster;
         this.base = base;
         this.barrier = barrier;
-        this.id = new ManifestId(base.id().number() + 1, startedAtMillis, node.nonce());
+        this.id = new ManifestId(base.id().number() + 1, node.clock().wallMillis(), node.nonce());
         this.deadlineNanos = node.clock().monotonicNanos() + Math.min(FLUSH_TIME_MAX.toNanos(), node.config().interval().toNanos());
     }
 

@@ -1,0 +1,262 @@
+package io.rowlock.broker.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.log.transaction.AbortedTransaction;
+import org.junit.jupiter.api.AfterEach;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import java.util.ArrayList;
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.protocol.BufferRecords;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.rowlock.broker.backup.format.ChunkWriter;
+import java.util.concurrent.CompletableFuture;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.partition.storage.Durability;
+import java.time.Duration;
+import io.rowlock.protocol.ErrorCode;
+import java.util.HashMap;
+import java.io.IOException;
+import io.rowlock.protocol.record.InvalidRecordsException;
+import java.util.List;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import java.util.Map;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ProduceResponse;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.protocol.record.RecordReader;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
+import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
+
+/** Single events in the life of a backup, in a simulated cluster without other faults. */
+class BackupScenariosTest {
+
+    private final QuietLog quiet = new QuietLog("io.rowlock");
+    private final SimWorld world = new SimWorld(1, Durability.FSYNC, settings());
+    private final SimBucket bucket = world.addBucket();
+    private final SimCluster cluster = new SimCluster(world, 3);
+    private final PartitionId first = new PartitionId(cluster.topic.id(), 0);
+
+    private static Map<String, String> settings() {
+        Map<String, String> settings = new HashMap<>(BackupSimulation.SETTINGS);
+        settings.putAll(Map.of("log.cleaner.backoff.ms", "200", "log.cleaner.dedupe.buffer.size", "2000000"));
+        return settings;
+    }
+
+    @AfterEach
+    void logAgain() {
+        quiet.close();
+    }
+
+    @Test
+    void anIdlePartitionCostsNoRequests() {
+        start(BackupSimulation.TIERED);
+        for (int i = 0; i < 20; i++) {
+            produce("key", "value");
+            advance(1);
+        }
+        advance(20);
+
+        bucket.requests.clear();
+        advance(20);
+
+        assertThat(bucket.requests).isNotEmpty().noneMatch(key -> key.contains(cluster.topic.id().toString()));
+    }
+
+    @Test
+    void aDeletedKeyStaysDeletedAlthoughTheBucketWasDown() throws IOException {
+        start(Map.of("cleanup.policy", "compact", "segment.ms", "500", "delete.retention.ms", "500", "min.cleanable.dirty.ratio", "0.01"));
+        produce("deleted", "value");
+        advance(3);
+        setBucketDown(true);
+        produce("deleted", null);
+        overwrite(10);
+        assertThat(keys(local())).as("compaction waits for the upload").contains("deleted=null");
+
+        setBucketDown(false);
+        overwrite(30);
+
+        assertThat(keys(local())).noneMatch(record -> record.startsWith("deleted"));
+        assertThat(keys(backup())).noneMatch(record -> record.startsWith("deleted")).hasSizeLessThan(15).endsWith("other=29");
+    }
+
+    @Test
+    void aLeaderWithoutItsDiskWaitsForTheBucketAndContinuesTheOffsets() {
+        start(Map.of());
+        produce("a", "1");
+        advance(3);
+        setBucketDown(true);
+        loseAllDisks();
+
+        assertThat(send("b", "2").errorCode()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+
+        setBucketDown(false);
+        advance(5);
+        produce("b", "2");
+        assertThat(keys(local())).containsExactly("a=1", "b=2");
+    }
+
+    @Test
+    void aLeaderWritesTheMarkersThatFollowedTheLastChunk() throws IOException {
+        start(Map.of());
+        cluster.nodes.forEach(SimNode::kill);
+        MetadataImage image = cluster.image();
+        Bucket objects = bucket.of(image.clusterId());
+        ChunkWriter chunk = new ChunkWriter(PartitionIndex.EMPTY, world.clock.wallMillis());
+        for (long producer : List.of(7L, 8L)) {
+            RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE).baseOffset(chunk.end()).leaderEpoch(0).producer(producer, (short) 0, 0).transactional();
+            chunk.add(ByteBufUtil.getBytes(batch.add(world.clock.wallMillis(), null, new byte[1]).build()), List.of(new AbortedTransaction(8, 1, 3, 4)));
+        }
+        ManifestId id = new ManifestId(BackupState.in(image).manifest().number() + 2, world.clock.wallMillis(), 1);
+        objects.write(new Manifest(image.clusterId(), id, 0, Map.of(), Map.of(first, new Manifest.Listing(chunk.upload(objects, first, id.number(), 1), 0))));
+        world.store.updateEntries(entries -> {
+            new BackupState(id, 0, 0, 0, "", "").storeIn(entries);
+            return true;
+        }).toCompletableFuture().join();
+
+        loseAllDisks();
+
+        assertThat(local().subList(2, 4)).map(marker -> marker.producerId() + ":" + Records.isCommit(marker)).containsExactly("7:true", "8:false");
+        assertThat(leader().lastStableOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void anEmptiedBucketIsFilledAgain() throws IOException {
+        start(Map.of());
+        produce("a", "1");
+        advance(3);
+
+        bucket.objects.delete(bucket.objects.keys());
+        advance(5);
+
+        assertThat(keys(backup())).containsExactly("a=1");
+    }
+
+    @Test
+    void anEmptiedBucketIsAProblemIfATopicIsTiered() {
+        start(BackupSimulation.TIERED);
+        produce("a", "1");
+        advance(3);
+
+        bucket.objects.delete(bucket.objects.keys());
+        advance(5);
+
+        assertThat(BackupState.in(cluster.image()).problem()).contains("tiered topics need their records");
+        assertThat(bucket.objects.keys()).isEmpty();
+    }
+
+    @Test
+    void aRestoredStoreThatForgetsTheTieringKeepsTheEvictedRecords() throws IOException {
+        start(BackupSimulation.TIERED);
+        produce("a", "1");
+        advance(5);
+        assertThat(leader().leaderLog().startOffset()).isEqualTo(1);
+
+        configure(Map.of());
+        advance(5);
+        assertThat(keys(backup())).containsExactly("a=1");
+
+        configure(Map.of("remote.log.delete.on.disable", "true"));
+        advance(20);
+        assertThat(bucket.objects.keys()).noneMatch(key -> key.endsWith(".chunk"));
+    }
+
+    private void start(Map<String, String> configs) {
+        cluster.createTopic(1, configs);
+        cluster.nodes.forEach(SimNode::start);
+        advance(5);
+    }
+
+    private void configure(Map<String, String> configs) {
+        world.store.alterConfigs(List.of(new ConfigChange(new ConfigResource.Topic(cluster.topic.name()), (current, overrides) -> new ConfigChange.Decision.Replace(configs)))).toCompletableFuture().join();
+    }
+
+    private void loseAllDisks() {
+        cluster.nodes.forEach(SimNode::replaceDisk);
+        cluster.nodes.forEach(SimNode::start);
+        advance(8);
+        cluster.electUncleanly();
+        advance(5);
+    }
+
+    private void setBucketDown(boolean down) {
+        cluster.nodes.forEach(node -> bucket.setFailures(node, down ? 1_000 : 0));
+    }
+
+    private void advance(int seconds) {
+        world.scheduler.advance(Duration.ofSeconds(seconds));
+        world.requireNoFailure();
+    }
+
+    private void overwrite(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            produce("other", Integer.toString(i));
+            advance(1);
+        }
+    }
+
+    private PartitionView leader() {
+        return Objects.requireNonNull(cluster.view(cluster.topicInfo().partitions().get(0).leader(), 0));
+    }
+
+    private List<RecordBatch> local() {
+        return cluster.batches(0, leader().leaderLog());
+    }
+
+    private List<RecordBatch> backup() throws IOException {
+        MetadataImage image = cluster.image();
+        Bucket objects = bucket.of(image.clusterId());
+        return SimBucket.read(objects, first, objects.readManifest(BackupState.in(image).manifest()).listing(first).index());
+    }
+
+    private static List<String> keys(List<RecordBatch> batches) {
+        List<String> records = new ArrayList<>();
+        for (RecordBatch batch : batches) {
+            try (RecordReader reader = RecordReader.open(batch, 1 << 20)) {
+                while (reader.next()) {
+                    records.add(text(reader.key()) + "=" + text(reader.value()));
+                }
+            } catch (InvalidRecordsException e) {
+                throw new AssertionError(e);
+            }
+        }
+        return records;
+    }
+
+    private static String text(@Nullable ByteBuf bytes) {
+        return bytes == null ? "null" : bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    private void produce(String key, @Nullable String value) {
+        assertThat(send(key, value).errorCode()).isZero();
+    }
+
+    private ProduceResponse.PartitionProduceResponse send(String key, @Nullable String value) {
+        ByteBuf batch = new RecordBatchBuilder(CompressionType.NONE)
+                .add(world.clock.wallMillis(), key.getBytes(StandardCharsets.UTF_8), value == null ? null : value.getBytes(StandardCharsets.UTF_8)).build();
+        ProduceRequest request = new ProduceRequest().setAcks((short) -1).setTimeoutMs(2_000)
+                .setTopicData(List.of(new TopicProduceData().setName(cluster.topic.name()).setPartitionData(List.of(new PartitionProduceData().setRecords(new BufferRecords(batch))))));
+        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
+        new SimClient(world, "client", 3, cluster.topic).ask(cluster.topicInfo().partitions().get(0).leader(), ApiKey.PRODUCE, 9, request, response::complete);
+        while (!response.isDone()) {
+            world.scheduler.advance(Duration.ofMillis(20));
+        }
+        return ((ProduceResponse) response.join()).responses().get(0).partitionResponses().get(0);
+    }
+}
