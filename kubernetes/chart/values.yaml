@@ -40,6 +40,19 @@ journalStorage:
   size: ""
   className: ""
 
+# The bucket for backups and tiered topics: see docs/deploy/bucket.md. Empty values leave the node's defaults.
+objectStorage:
+  # s3://bucket/prefix, or file:///directory on a volume that all nodes share. Empty means no bucket.
+  url: ""
+  # The URL of an S3 server other than AWS.
+  endpoint: ""
+  region: ""
+  # A secret with the keys access-key and secret-key. Empty means AWS's standard credential chain.
+  secret: ""
+  # Times such as 5m and 24h.
+  backupInterval: ""
+  backupRetention: ""
+
 # Whether the nodes run on separate machines: "preferred" or "required".
 antiAffinity: preferred
 nodeSelector: {}

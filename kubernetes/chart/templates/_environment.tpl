@@ -44,6 +44,15 @@
 {{- if .Values.external.enabled }}
 {{ include "rowlock.externalEnvironment" . }}
 {{- end }}
+{{- with (.Values.objectStorage | default dict).secret }}
+{{- range $key := list "access-key" "secret-key" }}
+- name: ROWLOCK_OBJECT_STORAGE_{{ upper $key | replace "-" "_" }}
+  valueFrom:
+    secretKeyRef:
+      name: {{ quote $.Values.objectStorage.secret }}
+      key: {{ $key }}
+{{- end }}
+{{- end }}
 {{ include "rowlock.settingsEnvironment" . }}
 {{- with .Values.env }}
 {{ toYaml . }}
@@ -159,6 +168,12 @@ The value "settings" over the chart's defaults.
 {{- end }}
 {{- with $hosts }}
 {{- $_ := set $settings "rowlock.http.allowed-hosts" (join "," .) }}
+{{- end }}
+{{- range $name, $value := omit (.Values.objectStorage | default dict) "secret" }}
+{{- if $value }}
+{{- $_ := required "Set objectStorage.url to the bucket, such as s3://bucket/prefix" $.Values.objectStorage.url }}
+{{- $_ := set $settings (print "rowlock.object-storage." (kebabcase $name)) $value }}
+{{- end }}
 {{- end }}
 {{- $variables := list }}
 {{- range $name, $value := mergeOverwrite $settings .Values.settings }}

@@ -75,6 +75,35 @@ class ChartTest {
     }
 
     @Test
+    void theBucketsKeysComeFromASecret() throws IOException {
+        Manifests manifests = render("""
+                postgresql: {mode: embedded}
+                nodes: 1
+                objectStorage:
+                  url: s3://logs/production
+                  endpoint: https://s3.example.com
+                  region: eu-west-1
+                  secret: bucket-keys
+                  backupInterval: 1m
+                  backupRetention: 7d
+                """);
+
+        assertThat(PodEnvironment.of(manifests, 0, "", Map.of("access-key", "id", "secret-key", "hidden")))
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_URL", "s3://logs/production")
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_ENDPOINT", "https://s3.example.com")
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_REGION", "eu-west-1")
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_ACCESS_KEY", "id")
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_SECRET_KEY", "hidden")
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_BACKUP_INTERVAL", "1m")
+                .containsEntry("ROWLOCK_OBJECT_STORAGE_BACKUP_RETENTION", "7d");
+        assertThat(Manifests.container(manifests.nodes()).getEnv())
+                .filteredOn(variable -> variable.getName().endsWith("_KEY"))
+                .extracting(
+                        variable -> variable.getValueFrom().getSecretKeyRef().getName())
+                .containsExactly("bucket-keys", "bucket-keys");
+    }
+
+    @Test
     void eachNodeHasServicesThatDoNotWaitForReadiness() throws IOException {
         Manifests manifests = render("""
                 nodes: 5
@@ -264,6 +293,8 @@ class ChartTest {
     @CsvSource(delimiter = '|', textBlock = """
             replicas: 4                                    | replicas
             peerTls: {mode: true}                          | peerTls
+            objectStorage: {url: logs}                     | objectStorage
+            objectStorage: {region: eu-west-1}             | Set objectStorage.url
             nodes: 0                                       | nodes
             postgresql: {mode: embedded}                   | Set nodes=1
             external: {enabled: true, podRanges: [a]}      | Set external.domain
