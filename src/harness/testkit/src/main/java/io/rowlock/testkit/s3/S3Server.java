@@ -103,7 +103,7 @@ public abstract class S3Server implements AutoCloseable {
     }
 
     private boolean listens() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getByName(HOST), port)) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
         } catch (ConnectException notYet) {
             return false;

@@ -2,11 +2,13 @@ package io.rowlock.testkit.s3;
 
 import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +23,8 @@ public final class SeaweedServer extends S3Server {
               "actions": ["Read", "Write", "List"]
             }]}
             """;
+
+    private final List<Path> sockets = new ArrayList<>();
 
     private SeaweedServer(Path directory) throws IOException {
         super(directory, FreePorts.take());
@@ -51,22 +55,22 @@ public final class SeaweedServer extends S3Server {
                 "-ip.bind=" + HOST,
                 "-master.telemetry=false",
                 "-master.port=" + master,
-                "-master.port.grpc=" + FreePorts.take(),
+                grpcOption("master"),
                 "-master.peers=none",
                 "-master.volumeSizeLimitMB=1024",
                 "-volume.port=" + FreePorts.take(),
-                "-volume.port.grpc=" + FreePorts.take(),
+                grpcOption("volume"),
                 "-volume.max=32",
                 "-volume.minFreeSpace=0",
                 "-filer",
                 "-filer.port=" + filer,
-                "-filer.port.grpc=" + FreePorts.take(),
+                grpcOption("filer"),
                 "-filer.localSocket=filer.sock",
                 "-s3",
                 "-s3.config=s3.json",
                 "-s3.ip.bind=" + HOST,
                 "-s3.port=" + port,
-                "-s3.port.grpc=" + FreePorts.take(),
+                grpcOption("s3"),
                 "-s3.port.iceberg=0",
                 "-s3.localSocket=s3.sock");
         launch(
@@ -74,6 +78,25 @@ public final class SeaweedServer extends S3Server {
                 Map.of("WEED_MASTER_VOLUME_GROWTH_COPY_1", "1"),
                 () -> succeeds("GET", master, "/dir/assign?collection=" + BUCKET)
                         && succeeds("POST", filer, "/buckets/" + BUCKET + "/"));
+    }
+
+    /** SeaweedFS also listens on a Unix socket for each gRPC port. No option moves those files. */
+    private String grpcOption(String service) {
+        int grpcPort = FreePorts.take();
+        sockets.add(Path.of("/tmp", "seaweedfs-" + service + "-grpc-" + grpcPort + ".sock"));
+        return "-" + service + ".port.grpc=" + grpcPort;
+    }
+
+    @Override
+    public void close() {
+        super.close();
+        try {
+            for (Path socket : sockets) {
+                Files.deleteIfExists(socket);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean succeeds(String method, int port, String path) throws IOException {
