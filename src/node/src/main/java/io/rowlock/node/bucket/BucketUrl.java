@@ -20,8 +20,8 @@ public sealed interface BucketUrl {
      */
     record S3(String bucket, String prefix) implements BucketUrl {
 
-        private static final Pattern URL = Pattern.compile(
-                "(?i:s3)://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])((?:/(?!\\.{1,2}(?:/|$))[\\w.=-]+)*+)/?");
+        private static final Pattern URL =
+                Pattern.compile("(?i:s3)://([a-z0-9][a-z0-9._-]{1,61}[a-z0-9])((?:/(?!\\.{1,2}(?:/|$))[\\w.=-]+)*+)/?");
 
         @Override
         public String toString() {
@@ -36,7 +36,8 @@ public sealed interface BucketUrl {
      */
     record Directory(Path path) implements BucketUrl {
 
-        private static final Pattern URL = Pattern.compile("(?i:file):(?://)?(?:/(?=[A-Za-z]:/)|(?=/[^/]))(\\P{Cntrl}+)");
+        private static final Pattern URL =
+                Pattern.compile("(?i:file):(?://)?(?:/(?=[A-Za-z]:/)|(?=/[^/]))(\\P{Cntrl}+)");
 
         @Override
         public String toString() {

@@ -62,7 +62,10 @@ final class S3ObjectStore implements ObjectStore {
 
     /** Returns the interface, so that verifying the caller loads neither this class nor the SDK. */
     static ObjectStore open(BucketSettings settings, BucketUrl.S3 url) {
-        return new S3ObjectStore(settings, url, bytes -> BASE_TIMEOUT.plusSeconds(Math.min(TRANSFER_SECONDS_MAX, bytes / SLOWEST_BYTES_PER_SECOND)));
+        return new S3ObjectStore(
+                settings,
+                url,
+                bytes -> BASE_TIMEOUT.plusSeconds(Math.min(TRANSFER_SECONDS_MAX, bytes / SLOWEST_BYTES_PER_SECOND)));
     }
 
     @Override
@@ -161,8 +164,9 @@ final class S3ObjectStore implements ObjectStore {
             }
             token = page.nextContinuationToken();
             if (token == null || token.equals(request.continuationToken())) {
-                throw new IOException("Cannot list " + location()
-                        + ": the server does not continue a truncated listing. Use a server that supports ListObjectsV2");
+                throw new IOException(
+                        "Cannot list " + location()
+                                + ": the server does not continue a truncated listing. Use a server that supports ListObjectsV2");
             }
         }
     }
@@ -237,7 +241,8 @@ final class S3ObjectStore implements ObjectStore {
             if (readKey != null && S3Failures.codeOf(e).equals(NO_SUCH_KEY)) {
                 throw new NoSuchFileException(readKey);
             }
-            throw S3Failures.describe(action, location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()), e);
+            throw S3Failures.describe(
+                    action, location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()), e);
         } catch (RuntimeException e) {
             // The SDK also throws these, such as for a malformed profile file, or after it has been closed.
             throw new IOException("Cannot " + action + " " + location() + ": " + e, e);

@@ -45,7 +45,11 @@ final class BrokerValues {
      * @param administrator is added to {@code super.users}
      */
     static BrokerSettings read(
-            Config config, boolean alone, boolean hasBucket, @Nullable InitialUser administrator, Consumer<String> warnings) {
+            Config config,
+            boolean alone,
+            boolean hasBucket,
+            @Nullable InitialUser administrator,
+            Consumer<String> warnings) {
         Map<String, String> written = new HashMap<>();
         Map<String, String> values = new HashMap<>();
         for (Setting setting : BrokerConfigs.all()) {

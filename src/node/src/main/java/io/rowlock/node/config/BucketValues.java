@@ -60,7 +60,8 @@ final class BucketValues {
                 NodeKeys.BUCKET_ACCESS_KEY,
                 NodeKeys.BUCKET_SECRET_KEY)) {
             if (key.text(config).isPresent()) {
-                warnings.accept(key.name() + " is ignored: " + NodeKeys.BUCKET_URL.name() + " is not set, so the node has no bucket");
+                warnings.accept(key.name() + " is ignored: " + NodeKeys.BUCKET_URL.name()
+                        + " is not set, so the node has no bucket");
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.rowlock.node.bucket;
 
-import io.rowlock.testkit.s3.S3Server;
 import io.rowlock.testkit.s3.GarageServer;
+import io.rowlock.testkit.s3.S3Server;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -105,10 +105,12 @@ abstract class ObjectStoreContract {
         new Random(1).nextBytes(content);
         int middle = (4 << 20) + 1;
 
-        store.put("large", List.of(Arrays.copyOf(content, middle), Arrays.copyOfRange(content, middle, content.length)));
+        store.put(
+                "large", List.of(Arrays.copyOf(content, middle), Arrays.copyOfRange(content, middle, content.length)));
 
         assertThat(Arrays.mismatch(store.get("large", 0, HUGE), content)).isEqualTo(-1);
-        assertThat(store.get("large", middle - 50, 100)).isEqualTo(Arrays.copyOfRange(content, middle - 50, middle + 50));
+        assertThat(store.get("large", middle - 50, 100))
+                .isEqualTo(Arrays.copyOfRange(content, middle - 50, middle + 50));
     }
 
     @Test
@@ -131,7 +133,8 @@ abstract class ObjectStoreContract {
     @Test
     void aListingIsInOrderAndStartsAfterAnyKey() throws Exception {
         assertThat(store.list("", "")).isEmpty();
-        List<String> keys = List.of("c-A/m/1", "c-a/m/1", "c-a/m/2", "c-a/p/t-1/0", "c-a/p/t-10/0", "c-a/p/t-2/0", "c-b/m/1");
+        List<String> keys =
+                List.of("c-A/m/1", "c-a/m/1", "c-a/m/2", "c-a/p/t-1/0", "c-a/p/t-10/0", "c-a/p/t-2/0", "c-b/m/1");
         putAll(keys);
 
         assertThat(store.list("", "")).isEqualTo(keys);
@@ -220,7 +223,8 @@ abstract class ObjectStoreContract {
         try (ObjectStore source = open()) {
             source.put("other", parts("x"));
 
-            assertThatThrownBy(() -> store.copyFrom(source, "missing", "key", 1)).isInstanceOf(NoSuchFileException.class);
+            assertThatThrownBy(() -> store.copyFrom(source, "missing", "key", 1))
+                    .isInstanceOf(NoSuchFileException.class);
             assertThat(store.list("", "")).isEmpty();
         }
     }

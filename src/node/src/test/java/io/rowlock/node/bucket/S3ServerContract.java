@@ -65,11 +65,12 @@ abstract class S3ServerContract extends ObjectStoreContract {
                 () -> failing.put("key", List.of(new byte[8 << 20])),
                 () -> failing.delete(List.of("key")));
         try (failing) {
-            assertThat(calls).allSatisfy(call -> assertThatThrownBy(call)
-                    .isExactlyInstanceOf(IOException.class)
-                    .hasNoCause()
-                    .hasMessageContainingAll(failing.location(), remedy)
-                    .hasMessageNotContainingAny(S3Server.ACCESS_KEY, S3Server.SECRET_KEY));
+            assertThat(calls)
+                    .allSatisfy(call -> assertThatThrownBy(call)
+                            .isExactlyInstanceOf(IOException.class)
+                            .hasNoCause()
+                            .hasMessageContainingAll(failing.location(), remedy)
+                            .hasMessageNotContainingAny(S3Server.ACCESS_KEY, S3Server.SECRET_KEY));
         }
     }
 

@@ -2,10 +2,8 @@ package io.rowlock.node.bucket;
 
 import io.rowlock.testkit.s3.S3Server;
 import io.rowlock.testkit.s3.SeaweedServer;
-
 import java.io.IOException;
 import java.nio.file.Path;
-
 
 class SeaweedObjectStoreTest extends S3ServerContract {
 
