@@ -97,7 +97,8 @@ public final class Restore {
     private State read(Connection connection) throws SQLException {
         RestoreOrigin origin = ClusterRestore.origin(connection);
         String clusterId = DatabaseContents.read(connection).clusterId();
-        if (origin != null && origin.finished() ? !options.allows(origin) : !ClusterRestore.isUnused(connection)) {
+        boolean usable = (origin != null && origin.finished()) ? options.allows(origin) : ClusterRestore.isUnused(connection);
+        if (!usable) {
             throw new BackupException(
                     Subject.DATABASE,
                     "The database holds cluster " + clusterId + ", and a restore never overwrites a cluster: " + USE_AN_EMPTY_DATABASE);

@@ -1,7 +1,7 @@
 package io.rowlock.node.boot;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import io.rowlock.node.command.SettingArguments;
+import io.rowlock.node.command.CommandSettings;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.node.rebuild.Inventory;
@@ -124,7 +124,7 @@ final class RebuildCommand implements Callable<Integer> {
         if (nodes.stream().anyMatch(id -> id < 0) || withoutNodes.stream().anyMatch(id -> id < 0)) {
             throw new ParameterException(spec.commandLine(), "A node id is negative: write numbers of 0 or more.");
         }
-        SettingArguments.applyTo(spec, settingArguments);
+        CommandSettings.apply(spec, settingArguments);
     }
 
     private void run(NodeSettings settings) throws Exception {

@@ -8,7 +8,7 @@ import io.rowlock.node.backup.RestoreDirectory;
 import io.rowlock.node.backup.RestoreOptions;
 import io.rowlock.node.bucket.BucketSettings;
 import io.rowlock.node.bucket.ObjectStores;
-import io.rowlock.node.command.SettingArguments;
+import io.rowlock.node.command.CommandSettings;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.ports.Disk;
@@ -93,7 +93,7 @@ final class RestoreCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Instant limit = checkArguments();
-        SettingArguments.applyTo(spec, settingArguments);
+        CommandSettings.apply(spec, settingArguments);
         NodeSettings settings = NodeConfigReader.read().settings();
         try {
             run(settings, new RestoreOptions(cluster, manifest, limit, settings.nodeId(), nodes, ignoreDamage));
@@ -159,10 +159,10 @@ final class RestoreCommand implements Callable<Integer> {
             DatabaseApplication.execute(task, settings, null);
             return;
         }
-        if (nodes.size() > 1) {
+        if (!Set.of(settings.nodeId()).containsAll(nodes)) {
             throw new BackupException(
                     Subject.ARGUMENTS,
-                    "--nodes names several nodes, but no database is configured: set quarkus.datasource.jdbc.url as for the nodes.");
+                    "--nodes names other nodes than " + settings.nodeId() + ", but no database is configured: set quarkus.datasource.jdbc.url as for the nodes.");
         }
         if (!EmbeddedPostgres.existsIn(directory.path())) {
             directory.requireUnused();

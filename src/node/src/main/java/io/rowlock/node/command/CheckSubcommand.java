@@ -94,7 +94,7 @@ final class CheckSubcommand implements Callable<Integer> {
         if (directory != null || topic != null || partition != null || segments || json) {
             throw new ParameterException(spec.commandLine(), "--bucket takes only --cluster and settings.");
         }
-        SettingArguments.applyTo(spec, settingArguments);
+        CommandSettings.apply(spec, settingArguments);
         System.setProperty("rowlock.object-storage.url", url);
         BucketSettings settings = NodeConfigReader.read().settings().bucket();
         if (settings == null) {

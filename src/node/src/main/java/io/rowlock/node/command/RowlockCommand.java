@@ -21,7 +21,7 @@ import picocli.CommandLine.Unmatched;
  * Handles every command line that does not start a node.
  *
  * <p>To add a command, list it in {@code subcommands} and annotate it with {@link RegisterForReflection} for the native image. A
- * command that takes settings passes its {@link Unmatched} arguments to {@link SettingArguments#applyTo}.
+ * command that takes settings passes its {@link Unmatched} arguments to {@link CommandSettings#apply}.
  */
 @RegisterForReflection
 @Command(

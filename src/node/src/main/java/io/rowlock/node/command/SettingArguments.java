@@ -2,8 +2,6 @@ package io.rowlock.node.command;
 
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 
 /** Settings on the command line: {@code --rowlock.node-id=2} after the jar equals {@code -Drowlock.node-id=2} before it. */
 public final class SettingArguments {
@@ -32,26 +30,6 @@ public final class SettingArguments {
             names.add(name);
         }
         return names;
-    }
-
-    /**
-     * Applies the arguments that a command's options have not matched.
-     *
-     * @throws ParameterException if one is not a setting
-     */
-    public static void applyTo(CommandSpec spec, List<String> arguments) {
-        for (String argument : arguments) {
-            // A mistyped --dry-run=true must not pass as a setting.
-            if (!argument.startsWith("--rowlock.") && !argument.startsWith("--quarkus.")) {
-                throw new ParameterException(
-                        spec.commandLine(), "Unknown option '" + argument.replaceFirst("(?s)=.*", "") + "'.");
-            }
-        }
-        try {
-            apply(arguments);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), String.valueOf(e.getMessage()), e);
-        }
     }
 
     static boolean isSetting(String argument) {

@@ -97,6 +97,10 @@ class RowlockCommandTest {
                 "check /data /other",
                 "check /data --fix",
                 "check /data --topic",
+                "check /data --cluster a",
+                "check /data --bucket file:///backups",
+                "check --bucket file:///backups --json",
+                "check --bucket file:///backups --fix",
                 "check /data --partition x",
                 "check /data --partition -1"
             })

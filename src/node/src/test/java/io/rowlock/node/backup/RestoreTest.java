@@ -1,0 +1,112 @@
+package io.rowlock.node.backup;
+
+import static io.rowlock.node.backup.SampleBackup.options;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.store.group.SavedOffset;
+import io.rowlock.testkit.MemoryObjectStore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The parts of a restore that need no database: the choice of the backup, the report and the copy. */
+class RestoreTest {
+
+    private final SampleBackup sample = new SampleBackup();
+    private final MemoryObjectStore target = new MemoryObjectStore();
+    private final StringWriter out = new StringWriter();
+
+    private String preview(RestoreOptions options) throws InterruptedException {
+        out.getBuffer().setLength(0);
+        new Restore(sample.store, target, options, new SystemClock(), new PrintWriter(out)).preview();
+        return out.toString();
+    }
+
+    private List<String> copy(Backup backup) throws IOException, InterruptedException {
+        return new BackupCopy(backup, new Bucket(target, "new"), new SystemClock(), new PrintWriter(out)).run();
+    }
+
+    @Test
+    void aDryRunReportsTheBackupAndWritesNothing() throws Exception {
+        sample.offsets = List.of(new SavedOffset(SavedOffset.Kind.COMMITTED, "bill\033ing", SampleBackup.ORDERS.topicId(), 0, 5, ""));
+        sample.write(1, true);
+        List<String> before = sample.store.keys();
+
+        assertThat(preview(options()))
+                .contains(
+                        "Recoverable time: 1970-01-01T00:00:01Z",
+                        "archive (tiered): end offsets 101",
+                        "orders: end offsets 20, 0",
+                        "Groups: 1 (bill?ing)",
+                        "archive-0: producer 4711, committed",
+                        "all on node 1. They move to the original nodes (1, 2, 3, 4)");
+        assertThat(sample.store.keys()).isEqualTo(before);
+        assertThat(target.keys()).isEmpty();
+    }
+
+    @Test
+    void skipsAndNamesDamagedManifests() throws Exception {
+        sample.write(1, true);
+        sample.store.damage(sample.section(sample.write(2, true), OffsetsSection.NAME), 0);
+        sample.store.damage(sample.bucket.keys().manifest(sample.write(3, true).id()), 10);
+
+        assertThat(preview(options())).containsSubsequence("Skipping manifest 3", "Skipping manifest 2", "Backup: manifest 1 ");
+    }
+
+    @Test
+    void choosesAManifestByItsNumberOrItsTimeButNeverAnIncompleteOne() throws Exception {
+        for (int number = 1; number <= 4; number++) {
+            sample.write(number, number > 1);
+        }
+
+        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false))).contains("Backup: manifest 3 ");
+        assertThat(preview(new RestoreOptions(null, null, Instant.ofEpochSecond(3), 1, Set.of(), false))).contains("Backup: manifest 2 ");
+        assertThatExceptionOfType(BackupException.class)
+                .isThrownBy(() -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false)))
+                .withMessageContainingAll("no complete and readable backup with the manifest 1", "from 1", "to 4");
+    }
+
+    @Test
+    void needsOneClusterWithAManifest() throws Exception {
+        assertThatExceptionOfType(BackupException.class).isThrownBy(() -> preview(options())).withMessageContaining("no backup in");
+        sample.write(1, true);
+        new Bucket(sample.store, "other").write(new Manifest("other", new ManifestId(5, 60_000, 1), -1, Map.of(), Map.of()));
+
+        assertThatExceptionOfType(BackupException.class)
+                .isThrownBy(() -> preview(options()))
+                .withMessageContainingAll("--cluster", "original  manifest 1", "other  manifest 5, begun at 1970-01-01T00:01:00Z");
+        assertThatExceptionOfType(BackupException.class)
+                .isThrownBy(() -> preview(new RestoreOptions("typo", null, null, 1, Set.of(), false)))
+                .withMessageContaining("no backup of cluster typo");
+        assertThat(preview(new RestoreOptions(SampleBackup.CLUSTER, null, null, 1, Set.of(), false))).contains("of cluster original");
+    }
+
+    @Test
+    void aRepeatedCopyAddsOnlyWhatIsMissing() throws Exception {
+        Backup backup = sample.read();
+        List<String> expected = sample.store.keys().stream()
+                .filter(key -> !key.contains("/manifests/"))
+                .map(key -> key.replace("cluster-original/", "cluster-new/"))
+                .toList();
+        String absent = sample.ordersChunk(3);
+        byte[] content = sample.store.get(absent, 0, Integer.MAX_VALUE);
+        sample.store.delete(List.of(absent));
+
+        assertThat(copy(backup)).singleElement().asString().contains("orders-0, offsets 3 to 3", absent, "is missing");
+
+        sample.store.put(absent, List.of(content));
+        sample.store.delete(List.of(sample.ordersChunk(4)));
+        assertThat(copy(backup)).isEmpty();
+        assertThat(target.keys()).isEqualTo(expected);
+    }
+}
