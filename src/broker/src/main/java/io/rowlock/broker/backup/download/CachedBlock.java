@@ -1,5 +1,6 @@
 package io.rowlock.broker.backup.download;
 
+import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.file.BatchScanner;
 import io.netty.buffer.ByteBuf;
@@ -17,7 +18,7 @@ import io.rowlock.broker.backup.format.PartitionIndex;
 import java.nio.file.Path;
 import io.rowlock.log.ReadResult;
 import io.rowlock.protocol.record.RecordBatch;
-import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.file.BatchFile;
 import java.util.TreeMap;
 
 /** A downloaded block in a file, from which fetches are served like from a segment. Thread-safe. */
@@ -36,7 +37,7 @@ final class CachedBlock {
     /** The offsets at which the next blocks begin. */
     final List<Long> following;
 
-    private final SegmentFile file;
+    private final BatchFile file;
     private final List<AbortedTransaction> aborted;
     private final NavigableMap<Long, Integer> positions = new TreeMap<>();
     private final int lastEpoch;
@@ -61,7 +62,7 @@ final class CachedBlock {
         try (DiskFile target = environment.disk().openOrCreate(path)) {
             target.write(0, batches.nioBuffer());
         }
-        this.file = SegmentFile.readOnly(environment, path);
+        this.file = new BatchFile(environment, path, size);
     }
 
     /** False if the bucket was truncated within the block since. */
@@ -71,12 +72,12 @@ final class CachedBlock {
 
     /** Returns null if the block was dropped meanwhile. Blocks on the disk. */
     ReadResult.@Nullable FetchSlice read(long offset, long localStart, int maxBytes, boolean atLeastOneBatch, boolean committed) throws IOException {
-        if (!file.tryRetain()) {
+        FileRecords all = file.retain();
+        if (all == null) {
             return null;
         }
-        FileRecords all = new FileRecords(file, 0, size);
         try {
-            BatchScanner scanner = new BatchScanner(file, positions.floorEntry(offset).getValue(), size, INDEX_INTERVAL_BYTES);
+            BatchScanner scanner = file.scan(positions.floorEntry(offset).getValue(), INDEX_INTERVAL_BYTES);
             int from = -1;
             int to = -1;
             long next = offset;
