@@ -1,5 +1,6 @@
 package io.rowlock.bench;
 
+import io.rowlock.bench.bucket.BucketBenchmark;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.cluster.ClusterBenchmark;
 import io.rowlock.bench.comparison.ComparisonOptions;
@@ -37,6 +38,7 @@ public final class Bench {
                 return;
             }
             switch (what) {
+                case "bucket" -> BucketBenchmark.run(rest);
                 case "cluster" -> ClusterBenchmark.run(rest);
                 case "commit-table-size" -> OffsetTableBenchmark.run(rest);
                 case "compact" -> CompactionBenchmark.run(rest);
@@ -70,6 +72,7 @@ public final class Bench {
                 ClusterBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
+                BucketBenchmark.USAGE,
                 LinkBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
                 QueueBenchmark.USAGE,
