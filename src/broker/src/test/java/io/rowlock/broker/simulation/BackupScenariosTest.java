@@ -125,15 +125,54 @@ class BackupScenariosTest {
         }
         ManifestId id = new ManifestId(BackupState.in(image).manifest().number() + 2, world.clock.wallMillis(), 1);
         objects.write(new Manifest(image.clusterId(), id, 0, Map.of(), Map.of(first, new Manifest.Listing(chunk.upload(objects, first, id.number(), 1), 0))));
-        world.store.updateEntries(entries -> {
-            new BackupState(id, 0, 0, 0, "", "").storeIn(entries);
-            return true;
-        }).toCompletableFuture().join();
+        store(new BackupState(id, 0, 0, 0, "", ""));
 
         loseAllDisks();
 
         assertThat(local().subList(2, 4)).map(marker -> marker.producerId() + ":" + Records.isCommit(marker)).containsExactly("7:true", "8:false");
         assertThat(leader().lastStableOffset()).isEqualTo(4);
+    }
+
+    @Test
+    void theLogOfALeaderThatHasNotSeenTheLastManifestReplacesTheBackup() throws IOException {
+        start(Map.of());
+        produce("a", "1");
+        advance(3);
+        cluster.node(3).kill();
+        advance(6);
+        List.of("b", "c").forEach(key -> produce(key, "lost"));
+        advance(3);
+        assertThat(keys(backup())).hasSize(3);
+
+        cluster.nodes.forEach(SimNode::kill);
+        setBucketDown(true);
+        cluster.node(3).start();
+        advance(8);
+        cluster.electUncleanly(any -> true);
+        advance(2);
+        List.of("x", "y", "z").forEach(key -> produce(key, "2"));
+        setBucketDown(false);
+        advance(5);
+
+        assertThat(keys(backup())).containsExactly("a=1", "x=2", "y=2", "z=2");
+    }
+
+    @Test
+    void aStoreThatNamesAnOldManifestLosesNoEvictedRecord() throws IOException {
+        start(BackupSimulation.TIERED);
+        BackupState old = BackupState.in(cluster.image());
+        produce("a", "1");
+        while (leader().leaderLog().startOffset() == 0) {
+            world.scheduler.advance(Duration.ofMillis(50));
+        }
+        cluster.nodes.forEach(SimNode::kill);
+        assertThat(bucket.objects.keys()).anyMatch(key -> key.endsWith(old.manifest().toString()));
+        store(old);
+
+        cluster.nodes.forEach(SimNode::start);
+        advance(10);
+
+        assertThat(keys(backup())).containsExactly("a=1");
     }
 
     @Test
@@ -185,6 +224,13 @@ class BackupScenariosTest {
 
     private void configure(Map<String, String> configs) {
         world.store.alterConfigs(List.of(new ConfigChange(new ConfigResource.Topic(cluster.topic.name()), (current, overrides) -> new ConfigChange.Decision.Replace(configs)))).toCompletableFuture().join();
+    }
+
+    private void store(BackupState state) {
+        world.store.updateEntries(entries -> {
+            state.storeIn(entries);
+            return true;
+        }).toCompletableFuture().join();
     }
 
     private void loseAllDisks() {

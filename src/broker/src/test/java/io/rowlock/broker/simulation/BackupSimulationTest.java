@@ -43,8 +43,6 @@ class BackupSimulationTest {
             the collector does not wait;           backup.control.ObjectCollector; kept.id().number() - ObjectId.GENERATIONS_MAX; Long.MAX_VALUE
             the collector ignores pages;           backup.format.ExtentTree;       found || extent.isChunk();               true
             a leader does not catch up;            backup.download.BucketLogs;     !mayLackRecords(;                        true || !mayLackRecords(
-            a restored store forgets manifests;    backup.control.BackupCoordinator; newest.number() == stored.number() &&; true &&
-            histories are not compared;            backup.state.LogComparison;     offset < log.startOffset();              true
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change(className, from, to), BackupInvariants.RULE);
