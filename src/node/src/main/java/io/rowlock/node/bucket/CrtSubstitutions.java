@@ -13,6 +13,7 @@ import software.amazon.awssdk.http.auth.aws.internal.signer.util.OptionalDepende
  * Replaces the SDK's methods that refer to AWS's optional Common Runtime (CRT), in a native executable. The node does not have that
  * library, and a native build fails at a missing class. Each replacement does what the original does without the library.
  */
+@SuppressWarnings("DoNotCallSuggester") // The SDK is the only caller.
 final class CrtSubstitutions {
 
     private static final String MISSING = "Rowlock does not include AWS's Common Runtime";

@@ -13,6 +13,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -41,7 +42,7 @@ class S3ObjectStoreTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             requests.add(new Request(
                     exchange.getRequestMethod() + " " + exchange.getRequestURI(), exchange.getRequestHeaders()));

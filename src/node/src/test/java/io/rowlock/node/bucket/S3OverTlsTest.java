@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.testkit.TestCertificate;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,7 +41,7 @@ class S3OverTlsTest {
         authority = TestCertificate.authority("CN=authority");
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(authority.issue("CN=s3").keyManagers().getKeyManagers(), null, null);
-        server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/bucket/stalls", exchange -> {});
         server.createContext("/bucket/works", exchange -> {
