@@ -1,6 +1,5 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.api.configs.MapLogLevels;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerLease;
@@ -8,6 +7,7 @@ import io.rowlock.broker.assembly.BrokerPorts;
 import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.BrokerThreads;
 import io.rowlock.broker.assembly.ListenerAddress;
+import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.membership.Membership;
@@ -207,7 +207,8 @@ public final class BrokerInProcess implements AutoCloseable {
                 new Heard());
         Wait.result(membership.join());
         broker = new Broker(
-                new BrokerConfig(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2).withBackup(backup),
+                new BrokerConfig(nodeId, durability, 0, BrokerSettings.of(withLateRetention(settings)), 2)
+                        .withBackup(backup),
                 new BrokerPorts(clock, timers, random, logLevels),
                 new BrokerThreads(
                         List.copyOf(owners),

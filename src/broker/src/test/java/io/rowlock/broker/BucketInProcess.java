@@ -1,16 +1,16 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.backup.spi.BackupConfig;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import io.rowlock.testkit.MemoryObjectStore;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.ports.objects.ObjectStore;
+import io.rowlock.testkit.MemoryObjectStore;
 import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /** A bucket in memory for brokers in this process, which can stall or fail. Close it after the brokers. */
 public final class BucketInProcess implements ObjectStore {
@@ -22,8 +22,13 @@ public final class BucketInProcess implements ObjectStore {
 
     /** With a short interval and a short retention, and with blocks of a few records. */
     public BackupConfig config() {
-        return new BackupConfig(this, Duration.ofMillis(50), Duration.ofSeconds(1), List.of(),
-                new BackupConfig.Sizes(512, 2_048, 1 << 20), new BackupConfig.Pools(threads, threads, threads));
+        return new BackupConfig(
+                this,
+                Duration.ofMillis(50),
+                Duration.ofSeconds(1),
+                List.of(),
+                new BackupConfig.Sizes(512, 2_048, 1 << 20),
+                new BackupConfig.Pools(threads, threads, threads));
     }
 
     /** Blocks all requests until {@link #recover}. */

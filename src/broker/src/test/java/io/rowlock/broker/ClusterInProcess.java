@@ -1,7 +1,6 @@
 package io.rowlock.broker;
 
 import io.rowlock.broker.backup.spi.BackupConfig;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
@@ -28,6 +27,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Several whole brokers in this process: real disks, real sockets, one store in memory. */
 public final class ClusterInProcess implements AutoCloseable {
@@ -52,7 +52,8 @@ public final class ClusterInProcess implements AutoCloseable {
     }
 
     /** @param backup the bucket of all nodes */
-    public ClusterInProcess(Path data, int nodes, Durability durability, Map<String, String> settings, @Nullable BackupConfig backup)
+    public ClusterInProcess(
+            Path data, int nodes, Durability durability, Map<String, String> settings, @Nullable BackupConfig backup)
             throws IOException {
         this.backup = backup;
         this.data = data;

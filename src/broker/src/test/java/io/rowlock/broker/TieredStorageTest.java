@@ -3,26 +3,24 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.ArrayList;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
+import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
-import java.util.HashMap;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
-import java.util.stream.IntStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.metrics.Metric;
 import java.util.Optional;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import io.rowlock.testkit.wait.Wait;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.protocol.ApiKey;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -43,7 +41,9 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +58,8 @@ class TieredStorageTest {
     private static final long FIRST_TIMESTAMP = 1_700_000_000_000L;
     private static final int RECORDS = 100;
     private static final int LAST_SEGMENT = 90;
-    private static final Map<String, String> TIERED = Map.of("remote.storage.enable", "true", "local.retention.bytes", "1");
+    private static final Map<String, String> TIERED =
+            Map.of("remote.storage.enable", "true", "local.retention.bytes", "1");
 
     private final BucketInProcess bucket = new BucketInProcess();
     private ClusterInProcess cluster;
@@ -98,9 +99,11 @@ class TieredStorageTest {
         TopicPartition partition = evicted(1, 2);
 
         assertThat(read(partition, "read_uncommitted")).isEqualTo(numbers(0, RECORDS));
-        assertThat(offset(partition, OffsetSpec.forTimestamp(timestamp(37) - 1))).isEqualTo(37);
+        assertThat(offset(partition, OffsetSpec.forTimestamp(timestamp(37) - 1)))
+                .isEqualTo(37);
         assertThat(offset(partition, OffsetSpec.forTimestamp(timestamp(95)))).isEqualTo(95);
-        assertThat(offset(partition, OffsetSpec.forTimestamp(timestamp(RECORDS)))).isEqualTo(-1);
+        assertThat(offset(partition, OffsetSpec.forTimestamp(timestamp(RECORDS))))
+                .isEqualTo(-1);
         assertThat(offset(partition, OffsetSpec.earliest())).isZero();
         assertThat(offset(partition, OffsetSpec.latest())).isEqualTo(RECORDS);
         assertThat(offset(partition, OffsetSpec.maxTimestamp())).isEqualTo(RECORDS - 1);
@@ -124,7 +127,8 @@ class TieredStorageTest {
         // Markers have the current time, so only a later record starts a new segment.
         try (var producer = producer(Map.of())) {
             long later = System.currentTimeMillis() + 600_000;
-            assertThat(producer.send(new ProducerRecord<>(partition.topic(), 0, later, null, 60))).succeedsWithin(Wait.TIMEOUT);
+            assertThat(producer.send(new ProducerRecord<>(partition.topic(), 0, later, null, 60)))
+                    .succeedsWithin(Wait.TIMEOUT);
         }
         Wait.until("both markers are evicted", () -> offset(partition, OffsetSpec.earliestLocal()) >= 62);
 
@@ -137,7 +141,8 @@ class TieredStorageTest {
         TopicPartition partition = evicted(1);
         set(ConfigResource.Type.GROUP, "workers", "share.auto.offset.reset", "earliest");
         List<Integer> received = new ArrayList<>();
-        try (var consumer = new KafkaShareConsumer<>(settings(Map.of("group.id", "workers")), new IntegerDeserializer(), new IntegerDeserializer())) {
+        try (var consumer = new KafkaShareConsumer<>(
+                settings(Map.of("group.id", "workers")), new IntegerDeserializer(), new IntegerDeserializer())) {
             consumer.subscribe(List.of(partition.topic()));
             Wait.until("all records arrive", () -> {
                 consumer.poll(POLL).forEach(record -> received.add(record.value()));
@@ -152,7 +157,8 @@ class TieredStorageTest {
     void deletedRecordsStayDeletedAfterALeaderChange() {
         TopicPartition partition = evicted(1, 2);
         bucket.stall();
-        done(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(25))).all());
+        done(admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(25)))
+                .all());
         moveTo(partition, 2);
 
         assertThat(offset(partition, OffsetSpec.earliest())).isEqualTo(25);
@@ -203,15 +209,20 @@ class TieredStorageTest {
         TopicPartition partition = evicted(1);
         String chunk = chunks(partition).get(0);
         bucket.objects.damage(chunk, 65);
-        FetchRequest fetch = new FetchRequest().setMaxWaitMs(1_000).setMinBytes(1).setTopics(List.of(new FetchRequest.FetchTopic()
-                .setTopic(partition.topic())
-                .setPartitions(List.of(new FetchRequest.FetchPartition().setPartitionMaxBytes(1 << 20)))));
+        FetchRequest fetch = new FetchRequest()
+                .setMaxWaitMs(1_000)
+                .setMinBytes(1)
+                .setTopics(List.of(new FetchRequest.FetchTopic()
+                        .setTopic(partition.topic())
+                        .setPartitions(List.of(new FetchRequest.FetchPartition().setPartitionMaxBytes(1 << 20)))));
         try (var consumer = consumer(partition, "read_uncommitted");
                 BrokerClient client = new BrokerClient(cluster.node(1))) {
             Wait.await("a fetch fails").untilAsserted(() -> {
                 assertThat(consumer.poll(POLL)).isEmpty();
                 FetchResponse response = (FetchResponse) client.ask(ApiKey.FETCH, 12, fetch);
-                assertThat(ErrorCode.forCode(response.responses().get(0).partitions().get(0).errorCode())).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+                assertThat(ErrorCode.forCode(
+                                response.responses().get(0).partitions().get(0).errorCode()))
+                        .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
             });
 
             // Flipping the bit again repairs the chunk.
@@ -225,7 +236,8 @@ class TieredStorageTest {
         List<TopicPartition> all = List.of(create(TIERED, 1), create(TIERED, 2), create(TIERED, 1));
         all.forEach(partition -> write(partition, 0, RECORDS));
         all.forEach(partition -> awaitOffset(partition, OffsetSpec.earliestLocal(), LAST_SEGMENT));
-        List<String> firstChunks = all.stream().map(partition -> chunks(partition).get(0)).toList();
+        List<String> firstChunks =
+                all.stream().map(partition -> chunks(partition).get(0)).toList();
         String deletedId = info(all.get(1)).id().toString();
         String disabled = all.get(2).topic();
 
@@ -238,7 +250,9 @@ class TieredStorageTest {
 
         Wait.await("the objects are deleted").untilAsserted(() -> {
             assertThat(chunks(all.get(0))).isEmpty();
-            assertThat(bucket.objects.keys()).doesNotContainAnyElementsOf(firstChunks).noneMatch(key -> key.contains(deletedId));
+            assertThat(bucket.objects.keys())
+                    .doesNotContainAnyElementsOf(firstChunks)
+                    .noneMatch(key -> key.contains(deletedId));
         });
         assertThat(offset(all.get(0), OffsetSpec.earliest())).isEqualTo(RECORDS);
         assertThat(read(all.get(2), "read_uncommitted")).isEqualTo(numbers(LAST_SEGMENT, RECORDS));
@@ -246,7 +260,8 @@ class TieredStorageTest {
 
     private TopicPartition create(Map<String, String> configs, Integer... replicas) {
         String name = "events-" + topics++;
-        done(admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(replicas))).configs(configs))).all());
+        done(admin.createTopics(List.of(new NewTopic(name, Map.of(0, List.of(replicas))).configs(configs)))
+                .all());
         cluster.awaitServed();
         return new TopicPartition(name, 0);
     }
@@ -268,7 +283,8 @@ class TieredStorageTest {
     /** Each record is a batch of its own, so that the segments always begin at the same offsets. */
     private static void write(KafkaProducer<Integer, Integer> producer, TopicPartition partition, int from, int to) {
         for (int n = from; n < to; n++) {
-            assertThat(producer.send(new ProducerRecord<>(partition.topic(), 0, timestamp(n), null, n))).succeedsWithin(Wait.TIMEOUT);
+            assertThat(producer.send(new ProducerRecord<>(partition.topic(), 0, timestamp(n), null, n)))
+                    .succeedsWithin(Wait.TIMEOUT);
         }
     }
 
@@ -278,7 +294,8 @@ class TieredStorageTest {
         }
     }
 
-    private static List<Integer> pollUntil(KafkaConsumer<Integer, Integer> consumer, TopicPartition partition, long end) {
+    private static List<Integer> pollUntil(
+            KafkaConsumer<Integer, Integer> consumer, TopicPartition partition, long end) {
         List<Integer> values = new ArrayList<>();
         Wait.until("the consumer reaches offset " + end, () -> {
             for (ConsumerRecord<Integer, Integer> record : consumer.poll(POLL)) {
@@ -290,8 +307,12 @@ class TieredStorageTest {
     }
 
     private void moveTo(TopicPartition partition, int node) {
-        done(admin.alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(node))))).all());
-        Wait.until("node " + node + " leads", () -> info(partition).partitions().get(0).leader() == node);
+        done(admin.alterPartitionReassignments(
+                        Map.of(partition, Optional.of(new NewPartitionReassignment(List.of(node)))))
+                .all());
+        Wait.until(
+                "node " + node + " leads",
+                () -> info(partition).partitions().get(0).leader() == node);
         cluster.awaitServed();
     }
 
@@ -304,25 +325,33 @@ class TieredStorageTest {
 
     private List<String> chunks(TopicPartition partition) {
         String id = info(partition).id().toString();
-        return bucket.objects.keys().stream().filter(key -> key.contains(id) && key.endsWith(".chunk")).toList();
+        return bucket.objects.keys().stream()
+                .filter(key -> key.contains(id) && key.endsWith(".chunk"))
+                .toList();
     }
 
     private double replicatedBytes(int node) {
         Metric metric = BrokerMetrics.REPLICATION_IN;
-        return Wait.result(cluster.node(node).stats().read(node, List.of(metric))).value(metric);
+        return Wait.result(cluster.node(node).stats().read(node, List.of(metric)))
+                .value(metric);
     }
 
     private long offset(TopicPartition partition, OffsetSpec spec) {
-        return Wait.result(admin.listOffsets(Map.of(partition, spec)).partitionResult(partition).toCompletionStage()).offset();
+        return Wait.result(admin.listOffsets(Map.of(partition, spec))
+                        .partitionResult(partition)
+                        .toCompletionStage())
+                .offset();
     }
 
     private void awaitOffset(TopicPartition partition, OffsetSpec spec, long expected) {
-        Wait.await(spec.getClass().getSimpleName() + " of " + partition).untilAsserted(() -> assertThat(offset(partition, spec)).isEqualTo(expected));
+        Wait.await(spec.getClass().getSimpleName() + " of " + partition)
+                .untilAsserted(() -> assertThat(offset(partition, spec)).isEqualTo(expected));
     }
 
     private void set(ConfigResource.Type type, String name, String key, String value) {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
-        done(admin.incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(set))).all());
+        done(admin.incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(set)))
+                .all());
     }
 
     private KafkaProducer<Integer, Integer> producer(Map<String, Object> own) {
@@ -334,7 +363,9 @@ class TieredStorageTest {
     /** Starts at the log start, and fails if an offset is out of range. */
     private KafkaConsumer<Integer, Integer> consumer(TopicPartition partition, String isolation) {
         var consumer = new KafkaConsumer<>(
-                settings(Map.of("isolation.level", isolation, "auto.offset.reset", "none")), new IntegerDeserializer(), new IntegerDeserializer());
+                settings(Map.of("isolation.level", isolation, "auto.offset.reset", "none")),
+                new IntegerDeserializer(),
+                new IntegerDeserializer());
         consumer.assign(List.of(partition));
         consumer.seekToBeginning(List.of(partition));
         return consumer;

@@ -1,8 +1,8 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.protocol.acl.AclOperation;
@@ -208,7 +208,8 @@ public final class EmbeddedBrokerBuilder {
             BrokerSettings checked = BrokerSettings.of(all);
             if (checked.hasBucket()) {
                 throw new InvalidSettingException(
-                        TieringConfigs.SYSTEM_ENABLE.name(), "an embedded broker has no bucket; leave it out, or write false");
+                        TieringConfigs.SYSTEM_ENABLE.name(),
+                        "an embedded broker has no bucket; leave it out, or write false");
             }
             return checked;
         } catch (InvalidSettingException e) {

@@ -2,8 +2,8 @@ package io.rowlock.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.ClusterInProcess;
+import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.testkit.wait.Wait;
@@ -62,7 +62,8 @@ public final class HttpFixture implements AutoCloseable {
     }
 
     /** @param backup the bucket of all nodes */
-    public HttpFixture(Path data, int nodes, Map<String, String> brokerSettings, @Nullable BackupConfig backup) throws IOException {
+    public HttpFixture(Path data, int nodes, Map<String, String> brokerSettings, @Nullable BackupConfig backup)
+            throws IOException {
         Map<String, String> settings = new HashMap<>(brokerSettings);
         settings.putIfAbsent("super.users", "User:" + ADMIN);
         cluster = new ClusterInProcess(data, nodes, Durability.ASYNC, settings, backup);

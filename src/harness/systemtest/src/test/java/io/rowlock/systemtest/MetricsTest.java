@@ -2,7 +2,6 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.HashMap;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.docs.MarkdownTable;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +60,7 @@ class MetricsTest {
     private static final Pattern PANEL = Pattern.compile("\"expr\": \"((?:[^\"\\\\]|\\\\.)*)\"");
 
     @RegisterExtension
-    static final Cluster cluster =
-            Cluster.direct("metrics", settings());
+    static final Cluster cluster = Cluster.direct("metrics", settings());
 
     private static Scraped seen = new Scraped();
     private static String topic = "";
@@ -69,8 +68,11 @@ class MetricsTest {
 
     /** Only a node with a TLS listener reports the expiry of a certificate, and only one with a bucket reports the backup. */
     private static Map<String, String> settings() {
-        Map<String, String> settings = new HashMap<>(PemFiles.peerSettings(TestServers.freshHome("metrics-certificates")));
-        settings.put("rowlock.object-storage.url", TestServers.freshHome("metrics-bucket").toUri().toString());
+        Map<String, String> settings =
+                new HashMap<>(PemFiles.peerSettings(TestServers.freshHome("metrics-certificates")));
+        settings.put(
+                "rowlock.object-storage.url",
+                TestServers.freshHome("metrics-bucket").toUri().toString());
         return settings;
     }
 

@@ -2,30 +2,30 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.stream.LongStream;
-import java.util.Map;
-import io.rowlock.testkit.project.ProjectLayout;
-import org.junit.jupiter.api.Test;
-import io.rowlock.testkit.wait.Wait;
 import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.testkit.s3.SeaweedServer;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.s3.SeaweedServer;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -60,10 +60,13 @@ class TieredStorageGuideTest {
     }
 
     private void followTheGuide(String url) throws IOException {
-        shell(block("Create a tiered topic", "sh").replace("1073741824", MEBIBYTE).replace("134217728", MEBIBYTE));
+        shell(block("Create a tiered topic", "sh")
+                .replace("1073741824", MEBIBYTE)
+                .replace("134217728", MEBIBYTE));
         write(0, RECORDS);
         awaitEvicted(RECORDS / 2);
-        assertThat(shell(block("Read evicted records", "sh")).lines().map(Long::valueOf)).isEqualTo(offsets(0, RECORDS));
+        assertThat(shell(block("Read evicted records", "sh")).lines().map(Long::valueOf))
+                .isEqualTo(offsets(0, RECORDS));
 
         shell(block("Delete records", "sh"));
         cluster.kill(leader(), () -> {
@@ -94,7 +97,8 @@ class TieredStorageGuideTest {
         List<Future<RecordMetadata>> results = new ArrayList<>();
         try (Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of())) {
             for (int n = from; n < to; n++) {
-                results.add(producer.send(new ProducerRecord<>(EVENTS.topic(), ByteBuffer.allocate(1_024).putLong(n).array())));
+                results.add(producer.send(new ProducerRecord<>(
+                        EVENTS.topic(), ByteBuffer.allocate(1_024).putLong(n).array())));
             }
         }
         results.forEach(Clients::done);
@@ -118,12 +122,14 @@ class TieredStorageGuideTest {
 
     private long offset(OffsetSpec spec) {
         try (Admin admin = Clients.admin(cluster)) {
-            return Clients.get(admin.listOffsets(Map.of(EVENTS, spec)).partitionResult(EVENTS)).offset();
+            return Clients.get(admin.listOffsets(Map.of(EVENTS, spec)).partitionResult(EVENTS))
+                    .offset();
         }
     }
 
     private int leader() {
-        return cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = 'events'").get(0);
+        return cluster.query("SELECT leader FROM rowlock.v_partitions WHERE topic = 'events'")
+                .get(0);
     }
 
     private static String block(String section, String language) throws IOException {
@@ -137,7 +143,9 @@ class TieredStorageGuideTest {
     }
 
     private String shell(String script) {
-        return CommandResult.of(List.of("bash", "-eo", "pipefail", "-c", QuickstartTest.definitions(cluster.node(1)) + script), "")
+        return CommandResult.of(
+                        List.of("bash", "-eo", "pipefail", "-c", QuickstartTest.definitions(cluster.node(1)) + script),
+                        "")
                 .expectSuccess()
                 .out();
     }

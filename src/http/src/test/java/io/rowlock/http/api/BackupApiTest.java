@@ -2,14 +2,14 @@ package io.rowlock.http.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.BucketInProcess;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
-import io.rowlock.testkit.wait.Wait;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.broker.BucketInProcess;
 import io.rowlock.http.HttpFixture;
+import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class BackupApiTest {
@@ -23,7 +23,8 @@ class BackupApiTest {
                 api.produce(api.topic("orders", 1), "{'value':'a'}");
                 Wait.await("the overview shows the failure").untilAsserted(() -> {
                     JsonNode cluster = api.get("/cluster");
-                    assertThat(cluster.get("attention").findValuesAsText("kind")).containsExactly("backup-problem");
+                    assertThat(cluster.get("attention").findValuesAsText("kind"))
+                            .containsExactly("backup-problem");
                     assertThat(cluster.at("/backup/problem").asText()).contains("access denied");
                     assertThat(cluster.at("/backup/recoverableAtMs").isNull()).isTrue();
                 });

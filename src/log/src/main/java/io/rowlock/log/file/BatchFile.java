@@ -1,9 +1,9 @@
 package io.rowlock.log.file;
 
-import java.io.IOException;
 import io.rowlock.log.LogEnvironment;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** A read-only file of record batches that belongs to no log. Fetches send from it as from a segment. Thread-safe. */
 public final class BatchFile {

@@ -58,7 +58,9 @@ public final class InactiveTopicConfigs {
             for (String name : List.of(TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(), TieringConfigs.ENABLE.name())) {
                 if (Boolean.parseBoolean(stored.remove(name))) {
                     throw new InvalidSettingException(
-                            name, name + " needs the feature rowlock.topic.config.version. Upgrade all nodes, then raise it.");
+                            name,
+                            name
+                                    + " needs the feature rowlock.topic.config.version. Upgrade all nodes, then raise it.");
                 }
             }
             TieringConfigs.ALL.forEach(setting -> stored.remove(setting.name()));

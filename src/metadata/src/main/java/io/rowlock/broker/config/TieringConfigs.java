@@ -1,11 +1,11 @@
 package io.rowlock.broker.config;
 
-import java.util.List;
-import java.util.Map;
-
 import static io.rowlock.broker.config.SettingType.BOOLEAN;
 import static io.rowlock.broker.config.SettingType.LONG;
 import static io.rowlock.broker.config.ValueRule.atLeast;
+
+import java.util.List;
+import java.util.Map;
 
 /** Kafka's topic configs for tiered storage. */
 public final class TieringConfigs {
@@ -22,11 +22,14 @@ public final class TieringConfigs {
     public static final Setting DELETE_ON_DISABLE = Setting.named("remote.log.delete.on.disable", BOOLEAN, "false")
             .documented("Whether remote.storage.enable may be turned off, which deletes the evicted records.");
 
-    public static final Setting LOCAL_RETENTION_MS = local("local.retention.ms", "How long a tiered topic's segments stay on disk. -2 means retention.ms.");
+    public static final Setting LOCAL_RETENTION_MS =
+            local("local.retention.ms", "How long a tiered topic's segments stay on disk. -2 means retention.ms.");
 
-    public static final Setting LOCAL_RETENTION_BYTES = local("local.retention.bytes", "How many bytes of a tiered partition stay on disk. -2 means retention.bytes.");
+    public static final Setting LOCAL_RETENTION_BYTES = local(
+            "local.retention.bytes", "How many bytes of a tiered partition stay on disk. -2 means retention.bytes.");
 
-    static final List<Setting> ALL = List.of(ENABLE, COPY_DISABLE, DELETE_ON_DISABLE, LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES);
+    static final List<Setting> ALL =
+            List.of(ENABLE, COPY_DISABLE, DELETE_ON_DISABLE, LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES);
 
     /** The broker setting. */
     public static final Setting SYSTEM_ENABLE = Setting.named("remote.log.storage.system.enable", BOOLEAN, "false")
@@ -35,7 +38,10 @@ public final class TieringConfigs {
     private TieringConfigs() {}
 
     private static Setting local(String name, String documentation) {
-        return Setting.named(name, LONG, Long.toString(SAME_AS_TOTAL)).validatedBy(atLeast(SAME_AS_TOTAL)).brokerName("log." + name).documented(documentation);
+        return Setting.named(name, LONG, Long.toString(SAME_AS_TOTAL))
+                .validatedBy(atLeast(SAME_AS_TOTAL))
+                .brokerName("log." + name)
+                .documented(documentation);
     }
 
     /** Whether a topic with these configs of its own is tiered. */

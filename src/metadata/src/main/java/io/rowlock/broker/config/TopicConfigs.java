@@ -258,8 +258,10 @@ public final class TopicConfigs {
             FOLLOWER_REPLICATION_THROTTLED_REPLICAS,
             DEAD_LETTER_GROUP_ENABLE);
 
-    private static final Map<String, Setting> ALL = byName(
-            Stream.of(STORED, TieringConfigs.ALL, InactiveTopicConfigs.ALL).flatMap(List::stream).toList());
+    private static final Map<String, Setting> ALL =
+            byName(Stream.of(STORED, TieringConfigs.ALL, InactiveTopicConfigs.ALL)
+                    .flatMap(List::stream)
+                    .toList());
 
     private TopicConfigs() {}
 

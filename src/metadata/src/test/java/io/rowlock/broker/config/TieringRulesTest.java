@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
-import java.util.stream.Collectors;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,9 @@ class TieringRulesTest {
     private static final Map<String, String> TIERED = Map.of("remote.storage.enable", "true");
 
     private static Map<String, String> parse(String pairs) {
-        return Arrays.stream(pairs.split(" ")).map(pair -> pair.split("=", -1)).collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        return Arrays.stream(pairs.split(" "))
+                .map(pair -> pair.split("=", -1))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
     }
 
     private static Map<String, String> tiered(String pairs) {
@@ -60,23 +62,27 @@ class TieringRulesTest {
         assertThatThrownBy(() -> TieringRules.check(TIERED, tiered(pairs), BUCKET, true))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
-        assertThatCode(() -> TieringRules.check(Map.of(), parse(pairs), BrokerSettings.DEFAULTS, false)).doesNotThrowAnyException();
+        assertThatCode(() -> TieringRules.check(Map.of(), parse(pairs), BrokerSettings.DEFAULTS, false))
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "cleanup.policy=",
-        "retention.ms=5 local.retention.ms=5",
-        "retention.ms=-1 local.retention.ms=-1 local.retention.bytes=1",
-        "remote.log.copy.disable=true retention.bytes=7 local.retention.bytes=7"
-    })
+    @ValueSource(
+            strings = {
+                "cleanup.policy=",
+                "retention.ms=5 local.retention.ms=5",
+                "retention.ms=-1 local.retention.ms=-1 local.retention.bytes=1",
+                "remote.log.copy.disable=true retention.bytes=7 local.retention.bytes=7"
+            })
     void consistentValuesAreAccepted(String pairs) {
-        assertThatCode(() -> TieringRules.check(Map.of(), tiered(pairs), BUCKET, true)).doesNotThrowAnyException();
+        assertThatCode(() -> TieringRules.check(Map.of(), tiered(pairs), BUCKET, true))
+                .doesNotThrowAnyException();
     }
 
     @Test
     void theBrokersLocalLimitsAreTheDefaults() {
-        BrokerSettings broker = BrokerSettings.of(parse("log.local.retention.ms=60 log.local.retention.bytes=70")).withBucket();
+        BrokerSettings broker = BrokerSettings.of(parse("log.local.retention.ms=60 log.local.retention.bytes=70"))
+                .withBucket();
         assertThat(TopicSettings.resolve(TIERED, broker).tiering()).isEqualTo(new TieringSettings(true, false, 60, 70));
         assertThat(broker.ineffective()).isEmpty();
         assertThatThrownBy(() -> TieringRules.check(Map.of(), tiered("retention.ms=50"), broker, true))
@@ -86,9 +92,12 @@ class TieringRulesTest {
     @Test
     void aReleaseThatDoesNotKnowTheConfigsNeverSeesThem() {
         assertThat(InactiveTopicConfigs.toStore(
-                        parse("remote.storage.enable=false remote.log.copy.disable=true remote.log.delete.on.disable=true"
-                                + " local.retention.ms=1 local.retention.bytes=1 retention.ms=2"), false))
+                        parse(
+                                "remote.storage.enable=false remote.log.copy.disable=true remote.log.delete.on.disable=true"
+                                        + " local.retention.ms=1 local.retention.bytes=1 retention.ms=2"),
+                        false))
                 .isEqualTo(parse("retention.ms=2"));
-        assertThatThrownBy(() -> InactiveTopicConfigs.toStore(TIERED, false)).hasMessageContaining("rowlock.topic.config.version");
+        assertThatThrownBy(() -> InactiveTopicConfigs.toStore(TIERED, false))
+                .hasMessageContaining("rowlock.topic.config.version");
     }
 }

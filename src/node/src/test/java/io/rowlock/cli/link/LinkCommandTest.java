@@ -2,7 +2,6 @@ package io.rowlock.cli.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import io.rowlock.broker.ClusterInProcess;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.cli.CommandRun;
@@ -12,6 +11,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +93,9 @@ class LinkCommandTest extends OnOneNode {
 
     @Test
     void aClusterWithoutABucketCopiesATieredTopicWithoutTiering() {
-        String topic = source.create(1, List.of(1), Map.of("remote.storage.enable", "true", "remote.log.copy.disable", "true")).name();
+        String topic = source.create(
+                        1, List.of(1), Map.of("remote.storage.enable", "true", "remote.log.copy.disable", "true"))
+                .name();
         CommandRun created = command().run("link create tiered --topic " + topic + " --source " + address());
         assertThat(created.out() + created.err())
                 .contains("remote.storage.enable is not copied", "remote.log.copy.disable is not copied");

@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -16,6 +15,7 @@ import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingType;
+import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.config.group.GroupConfigs;

@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.topics;
 
-import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.feature.Feature;
@@ -12,6 +11,7 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.ports.RandomSource;
@@ -90,7 +90,11 @@ final class TopicPlanner {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
             TopicSettings.checkConsistency(configs, settings);
-            TieringRules.check(Map.of(), configs, settings, FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE));
+            TieringRules.check(
+                    Map.of(),
+                    configs,
+                    settings,
+                    FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE));
         } catch (InvalidSettingException e) {
             return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
         }

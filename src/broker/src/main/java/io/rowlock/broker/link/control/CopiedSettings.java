@@ -2,11 +2,11 @@ package io.rowlock.broker.link.control;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.config.TieringConfigs;
-import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.link.source.LinkException;
@@ -44,7 +44,11 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
 
     /** Reads the settings of topics. One that cannot be read gets a blocking finding instead. */
     static CompletionStage<Map<String, CopiedSettings>> read(
-            SourceCluster source, List<String> topics, BrokerSettings local, FeatureLevels features, Consumer<LinkFinding> findings) {
+            SourceCluster source,
+            List<String> topics,
+            BrokerSettings local,
+            FeatureLevels features,
+            Consumer<LinkFinding> findings) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
@@ -60,7 +64,9 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
                             done -> source.sendToAny(SourceRequest.of(request, 1, 4, DescribeConfigsResponse.class)))
                     .thenAccept(response -> response.results().forEach(result -> {
                         try {
-                            all.put(result.resourceName(), of(result, defaults, local).tieredIfPossible(local, features));
+                            all.put(
+                                    result.resourceName(),
+                                    of(result, defaults, local).tieredIfPossible(local, features));
                         } catch (InvalidSettingException | LinkException e) {
                             findings.accept(Findings.blocking(
                                     Findings.topic(result.resourceName()), LinkException.describe(e)));
@@ -126,7 +132,8 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         } catch (InvalidSettingException e) {
             CopiedSettings rest = new CopiedSettings(new TreeMap<>(values), new ArrayList<>(omitted));
             rest.values.remove(TieringConfigs.ENABLE.name());
-            rest.omitted.add(TieringConfigs.ENABLE.name() + " is not copied, so all records stay on this cluster's disks: " + e.getMessage());
+            rest.omitted.add(TieringConfigs.ENABLE.name()
+                    + " is not copied, so all records stay on this cluster's disks: " + e.getMessage());
             return rest;
         }
     }

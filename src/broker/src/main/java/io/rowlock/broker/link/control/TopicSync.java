@@ -1,7 +1,7 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.api.topics.Placement;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -73,7 +73,12 @@ final class TopicSync {
         classify();
         List<String> described = new ArrayList<>(missing);
         copying.forEach(topic -> described.add(topic.name()));
-        return CopiedSettings.read(client.source(), described, node.settings().get(), FeatureLevels.finalizedIn(image), findings::add)
+        return CopiedSettings.read(
+                        client.source(),
+                        described,
+                        node.settings().get(),
+                        FeatureLevels.finalizedIn(image),
+                        findings::add)
                 .thenCompose(this::apply)
                 .thenCompose(done ->
                         failback.origins(existing.stream().map(TopicInfo::name).toList()))

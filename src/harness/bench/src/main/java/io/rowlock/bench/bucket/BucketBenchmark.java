@@ -1,13 +1,5 @@
 package io.rowlock.bench.bucket;
 
-import java.io.IOException;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import io.rowlock.testkit.docs.MarkdownTable;
-import java.nio.file.Path;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
@@ -15,8 +7,16 @@ import io.rowlock.bench.client.OpenLoop;
 import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
-import io.rowlock.testkit.s3.SeaweedServer;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.docs.MarkdownTable;
+import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.s3.SeaweedServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Compares nodes with and without a bucket on a local S3 server. */
@@ -97,15 +97,21 @@ public final class BucketBenchmark {
     /** The tiered partition keeps at most 1 % of its records on disk. The other one is not uploaded. */
     private void measureTiering() {
         long segmentBytes = Math.max(SEGMENT_BYTES_MIN, (long) records * OpenLoop.RECORD_BYTES / 1_000);
-        try (RowlockCluster cluster = RowlockCluster.direct(home.resolve("cluster"), 2, LaunchMode.SAME_HEAP.heap(), id -> settings)) {
+        try (RowlockCluster cluster =
+                RowlockCluster.direct(home.resolve("cluster"), 2, LaunchMode.SAME_HEAP.heap(), id -> settings)) {
             cluster.start();
             try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-                LargePartition warmUp = new LargePartition(admin, cluster.bootstrap(), "warm-up", Math.max(1, records / 20));
+                LargePartition warmUp =
+                        new LargePartition(admin, cluster.bootstrap(), "warm-up", Math.max(1, records / 20));
                 warmUp.fill(Map.of("remote.log.copy.disable", "true"));
                 LargePartition tiered = new LargePartition(admin, cluster.bootstrap(), "tiered", records);
-                tiered.fill(Map.of("remote.storage.enable", "true",
-                        "segment.bytes", Long.toString(segmentBytes),
-                        "local.retention.bytes", Long.toString(9 * segmentBytes)));
+                tiered.fill(Map.of(
+                        "remote.storage.enable",
+                        "true",
+                        "segment.bytes",
+                        Long.toString(segmentBytes),
+                        "local.retention.bytes",
+                        Long.toString(9 * segmentBytes)));
                 tiered.awaitEviction(10 * segmentBytes);
                 LargePartition local = new LargePartition(admin, cluster.bootstrap(), "local", records);
                 local.fill(Map.of("remote.log.copy.disable", "true"));
@@ -114,7 +120,10 @@ public final class BucketBenchmark {
 
                 compare("reading old records, MB/s", tiered.readMegabytesPerSecond(), local.readMegabytesPerSecond());
                 long megabytes = Math.round(records * (OpenLoop.RECORD_BYTES / 1e6));
-                compare("new replica of " + megabytes + " MB joins the ISR, s", tiered.addReplica(), local.addReplica());
+                compare(
+                        "new replica of " + megabytes + " MB joins the ISR, s",
+                        tiered.addReplica(),
+                        local.addReplica());
             }
         }
     }

@@ -1,9 +1,9 @@
 package io.rowlock.bench.bucket;
 
-import java.util.Arrays;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.client.OpenLoop;
 import io.rowlock.bench.client.StockProducer;
+import java.util.Arrays;
 import java.util.function.DoubleSupplier;
 import java.util.stream.DoubleStream;
 
@@ -32,8 +32,11 @@ record WriteCost(double cpuSecondsPerGb, double p99Ms) {
         }
         target.syncFileSystem();
         int timed = Math.min(records, TIMED_RECORDS_MAX);
-        return new WriteCost(perGb, median(() ->
-                OpenLoop.latencies(target.bootstrap(), TOPIC, RATE, timed / 6, timed, 1).getValueAtPercentile(99) / 1e6));
+        return new WriteCost(
+                perGb,
+                median(() -> OpenLoop.latencies(target.bootstrap(), TOPIC, RATE, timed / 6, timed, 1)
+                                .getValueAtPercentile(99)
+                        / 1e6));
     }
 
     private static double median(DoubleSupplier run) {

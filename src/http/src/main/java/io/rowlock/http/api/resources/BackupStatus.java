@@ -2,16 +2,26 @@ package io.rowlock.http.api.resources;
 
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.metrics.BrokerMetrics;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.http.json.Schema;
+import org.jspecify.annotations.Nullable;
 
 @Schema(name = "Backup")
 record BackupStatus(
-        @Schema("The bucket's URL. Null before the first attempt to write to it.") @Nullable String location,
+        @Schema("The bucket's URL. Null before the first attempt to write to it.") @Nullable
+        String location,
+
         @Schema("The newest manifest.") @Nullable String manifest,
-        @Schema("A restore has everything that was committed before this time, in milliseconds since 1970. Null until the first backup is complete.") @Nullable Long recoverableAtMs,
+
+        @Schema(
+                "A restore has everything that was committed before this time, in milliseconds since 1970. Null until the first backup is complete.")
+        @Nullable
+        Long recoverableAtMs,
+
         @Nullable Long ageMs,
-        @Schema("The size of the records that the manifest lists.") long bytes,
+
+        @Schema("The size of the records that the manifest lists.")
+        long bytes,
+
         @Schema("Why the backup is behind.") @Nullable String problem) {
 
     /** Returns null unless a node reports a bucket, because the stored state outlives the bucket's settings. */

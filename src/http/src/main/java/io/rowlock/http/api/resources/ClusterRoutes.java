@@ -27,7 +27,11 @@ public final class ClusterRoutes {
 
     private static final List<Metric> OVERVIEW = Stream.concat(
                     ClusterAlerts.METRICS.stream(),
-                    Stream.of(BrokerMetrics.BACKUP_AGE, BrokerMetrics.LEASE_AGE, BrokerMetrics.TOPIC_LOG, BrokerMetrics.DISK_FREE))
+                    Stream.of(
+                            BrokerMetrics.BACKUP_AGE,
+                            BrokerMetrics.LEASE_AGE,
+                            BrokerMetrics.TOPIC_LOG,
+                            BrokerMetrics.DISK_FREE))
             .toList();
 
     private static final List<Metric> TRAFFIC =
@@ -45,7 +49,10 @@ public final class ClusterRoutes {
             long underReplicatedPartitions,
             @Schema("Partitions without a leader.") long offlinePartitions,
             List<NodeStatus> nodes,
-            @Schema("Null if the cluster has no bucket.") @Nullable BackupStatus backup,
+
+            @Schema("Null if the cluster has no bucket.") @Nullable
+            BackupStatus backup,
+
             @Schema("Critical items come first.") List<ClusterAlerts.Alert> attention) {}
 
     @Schema(name = "Node")
@@ -131,7 +138,7 @@ public final class ClusterRoutes {
                 summary.leaderless(),
                 nodes,
                 backup,
- ClusterAlerts.of(readings, summary, backup));
+                ClusterAlerts.of(readings, summary, backup));
     }
 
     private static NodeStatus status(Node node, NodeStats.@Nullable Reading reading, int leaders, int replicas) {
