@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.SimDisk;
 import io.rowlock.log.transaction.AbortedTransaction;
 import org.junit.jupiter.api.AfterEach;
 import io.rowlock.protocol.ApiKey;
@@ -173,6 +174,56 @@ class BackupScenariosTest {
         advance(10);
 
         assertThat(keys(backup())).containsExactly("a=1");
+    }
+
+    @Test
+    void aLeaderFromAnOldSnapshotDownloadsWhatFollowed() {
+        start(Map.of());
+        produce("a", "1");
+        advance(3);
+        SimDisk snapshot = Objects.requireNonNull(cluster.node(1).backUp());
+        produce("b", "2");
+        advance(5);
+        cluster.nodes.forEach(SimNode::kill);
+        advance(3);
+
+        cluster.node(1).restore(snapshot);
+        bucket.stall(cluster.node(1), 5_000);
+        cluster.node(1).start();
+        for (int i = 0; i < 10; i++) {
+            advance(1);
+            cluster.electUncleanly(any -> true);
+        }
+
+        assertThat(keys(local())).containsExactly("a=1", "b=2");
+    }
+
+    @Test
+    void retentionInTheBucketDeletesNoLaterRecordAfterAnUncleanElection() {
+        Map<String, String> configs = new HashMap<>(BackupSimulation.TIERED);
+        configs.put("local.retention.ms", "3600000");
+        start(configs);
+        produce("a", "1");
+        advance(3);
+        cluster.node(3).kill();
+        advance(6);
+        List.of("b", "c").forEach(key -> produce(key, "expired"));
+        configure(Map.of("remote.storage.enable", "true", "retention.ms", "1"));
+        advance(4);
+        configure(configs);
+        advance(1);
+
+        cluster.nodes.forEach(SimNode::kill);
+        cluster.node(3).start();
+        advance(8);
+        cluster.electUncleanly(any -> true);
+        while (leader().status() != PartitionView.Status.LEADING) {
+            world.scheduler.advance(Duration.ofMillis(20));
+        }
+        List.of("x", "y", "z").forEach(key -> produce(key, "2"));
+        advance(5);
+
+        assertThat(keys(local())).endsWith("x=2", "y=2", "z=2");
     }
 
     @Test

@@ -42,7 +42,7 @@ class BackupSimulationTest {
             offsets do not wait for records;       backup.control.ManifestRound;   writeSections(image, behind.isEmpty());  writeSections(image, true)
             the collector does not wait;           backup.control.ObjectCollector; kept.id().number() - ObjectId.GENERATIONS_MAX; Long.MAX_VALUE
             the collector ignores pages;           backup.format.ExtentTree;       found || extent.isChunk();               true
-            a leader does not catch up;            backup.download.BucketLogs;     !mayLackRecords(;                        true || !mayLackRecords(
+            a leader does not catch up;            backup.download.BucketLogs;     config.copyDisabled() && !config.tiered(); true
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change(className, from, to), BackupInvariants.RULE);

@@ -52,10 +52,12 @@ final class SimBucket {
                 new Fault.Kind("bucket down", 500, 9, (window, node) -> window.cluster.nodes.forEach(each -> fail(window, each, 1_000))),
                 new Fault.Kind("node cut from the bucket", 500, 7, (window, node) -> fail(window, node, 1_000)),
                 new Fault.Kind("lossy bucket", 700, 4, (window, node) -> fail(window, node, 300)),
-                new Fault.Kind("stalled bucket", 500, 7, (window, node) -> {
-                    world.events.count("stalls of the bucket");
-                    stalledUntilMillis.put(node.id, world.nowMillis() + random.nextInt(2 * FAULT_MILLIS_MAX));
-                }));
+                new Fault.Kind("stalled bucket", 500, 7, (window, node) -> stall(node, random.nextInt(2 * FAULT_MILLIS_MAX))));
+    }
+
+    void stall(SimNode node, int millis) {
+        world.events.count("stalls of the bucket");
+        stalledUntilMillis.put(node.id, world.nowMillis() + millis);
     }
 
     private void fail(FaultWindow window, SimNode node, int perMille) {

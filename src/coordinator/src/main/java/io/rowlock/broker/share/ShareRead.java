@@ -1,5 +1,6 @@
 package io.rowlock.broker.share;
 
+import org.jspecify.annotations.Nullable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.partition.remote.RemoteRead;
@@ -37,7 +38,7 @@ public final class ShareRead {
     private final List<LogBatch> batches = new ArrayList<>();
     private FileRecords records = FileRecords.empty();
     private long availableBytes;
- private CompletionStage<Void> download = CompletableFuture.completedStage(null);
+ private @Nullable CompletionStage<Void> download;
 
     /** @param lastWanted the read ends with the batch that reaches this offset */
     ShareRead(Partition partition, PartitionView view, long from, long lastWanted, boolean readCommitted) {
@@ -91,9 +92,11 @@ public final class ShareRead {
         return read instanceof RemoteRead.Unavailable ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NONE;
     }
 
-    /** Completes when another read is worth trying, if this one found nothing because it needs the bucket. */
-    public CompletionStage<Void> download() {
-        return download;
+    /** Runs the task when another read is worth trying, if this one found nothing because it needs the bucket. */
+    public void afterDownload(Runnable task) {
+        if (download != null) {
+            download.thenRun(task);
+        }
     }
 
     private void scan(FetchSlice slice) throws IOException {

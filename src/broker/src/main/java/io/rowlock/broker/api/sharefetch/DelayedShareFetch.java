@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * when it has records or an error, or when its wait has passed. Confined to the connection's event loop, except where noted.
  */
 final class DelayedShareFetch implements ShareFetcher {
-
-    /** How long a turn waits for the bucket, before the fetch's other partitions get theirs. */
-    private static final Duration DOWNLOAD_WAIT = Duration.ofMillis(50);
     static final byte RECORD_LIMIT = 1;
 
     /** The outcome for one partition. The response takes over the reference of {@code records}. */
@@ -200,12 +197,19 @@ final class DelayedShareFetch implements ShareFetcher {
         boolean first = delivering.isEmpty();
         requests.partitions().readers().execute(() -> {
             ErrorCode error = read.run(maxBytes, first);
-            context.execute(() -> Stages.atMost(read.download().toCompletableFuture(), DOWNLOAD_WAIT, context.scheduler()).thenRun(() -> context.execute(() -> {
+            context.execute(() -> {
                 reading = false;
                 onRead(partition, read, error);
+                read.afterDownload(() -> context.execute(() -> requestTurn(partition)));
                 takeTurns();
-            })));
+            });
         });
+    }
+
+    private void requestTurn(SharePartition partition) {
+        if (!ended && joined.containsKey(partition) && !delivering.contains(partition)) {
+            partition.join(this, false);
+        }
     }
 
     private void onRead(SharePartition partition, ShareRead read, ErrorCode error) {

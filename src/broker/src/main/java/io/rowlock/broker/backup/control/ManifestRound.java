@@ -117,7 +117,7 @@ final class ManifestRound {
                 byte[] offered = offer == null ? null : offer.listing();
                 PartitionIndex index = offered == null ? before : PartitionIndex.decode(offered);
                 if (!index.equals(PartitionIndex.EMPTY)) {
-                    listings.put(partition, new Manifest.Listing(index, before.tiered() && index.tiered() ? Math.min(before.recordsEnd(), index.recordsEnd()) : 0));
+                    listings.put(partition, new Manifest.Listing(index, evictableEnd(before, index)));
                 }
                 if (offer == null ? barrier.waitsFor(partition) : !barrier.isPassedBy(partition, offer, index)) {
                     behind.add("partition " + topic.name() + "-" + info.index() + " is behind: " + cause(info, offer));
@@ -127,6 +127,13 @@ final class ManifestRound {
         Manifest manifest = new Manifest(base.clusterId(), id, behind.isEmpty() ? barrier.readAtMillis() : base.recoverableAtMillis(), writeSections(image, behind.isEmpty()), listings);
         node.bucket().write(manifest);
         return new Result(manifest, behind.stream().sorted().findFirst().map(first -> first + (behind.size() > 1 ? " (and " + (behind.size() - 1) + " more)" : "")).orElse(""));
+    }
+
+    /** The end of the records that both indexes list. The epochs differ if the index was truncated and extended again. */
+    private static long evictableEnd(PartitionIndex before, PartitionIndex next) {
+        long end = Math.min(before.recordsEnd(), next.recordsEnd());
+        boolean same = end <= next.start() || before.epochs().epochOf(end - 1) == next.epochs().epochOf(end - 1);
+        return before.tiered() && next.tiered() && same ? end : 0;
     }
 
     private String cause(PartitionInfo info, @Nullable UploadedPartition offer) {

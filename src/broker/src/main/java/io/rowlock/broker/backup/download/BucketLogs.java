@@ -138,10 +138,11 @@ public final class BucketLogs implements RemoteLogs {
         if (running != null && running.leaderEpoch() == leaderEpoch) {
             return !running.isComplete();
         }
-        if (!mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions)) {
+        boolean behind = mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions);
+        if (!behind && !manifests.isAwaited()) {
             return false;
         }
-        LeaderCatchUp started = new LeaderCatchUp(node, manifests, partition, leaderEpoch);
+        LeaderCatchUp started = new LeaderCatchUp(node, manifests, partition, leaderEpoch, behind);
         catchUps.put(partition, started);
         started.start().thenRun(() -> catchUps.remove(partition, started));
         return true;

@@ -97,11 +97,13 @@ final class CachedBlock {
             if (scanner.problem() != null) {
                 throw new IOException(file.path() + ": " + scanner.problem());
             }
+            if (to < 0) {
+                // Callers do not release empty records.
+                all.release();
+                return new ReadResult.FetchSlice(FileRecords.empty(), true, 0, List.of());
+            }
             long until = next;
-            return new ReadResult.FetchSlice(
-                    to < 0 ? all.narrow(0, 0) : all.narrow(from, to),
-                    true,
-                    to < 0 ? 0 : ReadResult.FetchSlice.ENOUGH,
+            return new ReadResult.FetchSlice(all.narrow(from, to), true, ReadResult.FetchSlice.ENOUGH,
                     aborted.stream().filter(each -> committed && each.lastOffset() >= offset && each.firstOffset() < until).toList());
         } catch (IOException | RuntimeException e) {
             all.release();

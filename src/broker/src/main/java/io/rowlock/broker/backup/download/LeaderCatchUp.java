@@ -1,5 +1,6 @@
 package io.rowlock.broker.backup.download;
 
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.log.producer.ActiveProducer;
 import java.util.ArrayList;
 import io.rowlock.broker.backup.format.Bucket;
@@ -36,6 +37,7 @@ final class LeaderCatchUp {
 
     private static final System.Logger LOG = System.getLogger(LeaderCatchUp.class.getName());
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+ private static final Duration MANIFEST_POLL = Duration.ofMillis(200);
 
     private enum Outcome {
         CONTINUE,
@@ -48,12 +50,15 @@ final class LeaderCatchUp {
     private final Partition partition;
     private final PartitionId id;
     private final int leaderEpoch;
+ private final boolean behind;
     private final OutageLogger outage;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean complete;
     private boolean announced;
 
-    LeaderCatchUp(BucketContext node, ManifestCache manifests, Partition partition, int leaderEpoch) {
+    /** @param behind false if the replica waits only {@linkplain ManifestCache#isAwaited briefly} for the manifest */
+    LeaderCatchUp(BucketContext node, ManifestCache manifests, Partition partition, int leaderEpoch, boolean behind) {
+        this.behind = behind;
         this.node = node;
         this.manifests = manifests;
         this.partition = partition;
@@ -100,11 +105,11 @@ final class LeaderCatchUp {
     private CompletionStage<Outcome> step() {
         Manifest manifest = manifests.current();
         LogSnapshot log = partition.view().snapshot();
-        if (complete) {
+        if (complete || (manifest == null && !behind && !announced && !manifests.isAwaited())) {
             return CompletableFuture.completedFuture(Outcome.COMPLETE);
         }
         if (manifest == null || log == null) {
-            return node.pause(node.within(RETRY_DELAY)).thenApply(over -> Outcome.CONTINUE);
+            return node.pause(MANIFEST_POLL).thenApply(over -> Outcome.CONTINUE);
         }
         Manifest.Listing listing = manifest.listing(id);
         PartitionIndex index = listing.index();
@@ -162,7 +167,9 @@ final class LeaderCatchUp {
         Extent last = index.lastChunk();
         return partition.localProducers().thenCompose(producers -> {
             List<ActiveProducer> open = producers.stream().filter(producer -> producer.txnFirstOffset() >= 0).toList();
-            if (last == null || open.isEmpty()) {
+            // The source of a link has its own markers for these offsets.
+            LinkedTopic link = partition.settings().link();
+            if (last == null || open.isEmpty() || (link != null && !link.state().isFinal())) {
                 return CompletableFuture.completedFuture(Outcome.COMPLETE);
             }
             return node.run(node.config().pools().downloads(), () -> markers(open, node.bucket().readFooter(id, last), log.endOffset()))

@@ -115,9 +115,10 @@ public final class ExtentTree {
                 extents.addAll(0, children(first));
             }
         }
-        return extents.isEmpty()
-                ? PartitionIndex.startingAt(Math.max(offset, index.end()), index.tiered())
-                : new PartitionIndex(offset, index.end(), index.tiered(), index.epochs().truncateFromStart(offset), extents);
+        // Even an emptied index keeps its last epoch, by which a replica that lacks the deleted offsets is recognized.
+        long end = Math.max(offset, index.end());
+        long start = extents.isEmpty() ? end : offset;
+        return new PartitionIndex(start, end, index.tiered(), index.epochs().truncateFromStart(start), extents);
     }
 
     /** Drops the records from {@code offset} on, which is the start of a batch. */

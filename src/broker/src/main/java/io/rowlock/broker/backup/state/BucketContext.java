@@ -77,7 +77,7 @@ public final class BucketContext {
                         result.complete(value);
                     }
                 }
-            } catch (IOException | RuntimeException e) {
+            } catch (IOException | RuntimeException | Error e) {
                 if (!stopped) {
                     result.completeExceptionally(e);
                 }

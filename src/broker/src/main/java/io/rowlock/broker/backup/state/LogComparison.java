@@ -12,7 +12,13 @@ public record LogComparison(PartitionIndex index, LogSnapshot log) {
 
     /** Whether the log has the bucket's last record, or has deleted it. */
     public boolean logExtendsBucket() {
-        return log.endOffset() >= index.end() && (index.lastChunk() == null || agreeAt(index.recordsEnd() - 1));
+        return log.endOffset() >= index.end() && (index.lastChunk() == null ? laterEpochsStart() >= index.end() : agreeAt(index.recordsEnd() - 1));
+    }
+
+    /** Where the log's records begin that are of later epochs than the bucket's. */
+    private long laterEpochsStart() {
+        int last = index.epochs().latest();
+        return last < 0 || log.latestEpoch() <= last ? Long.MAX_VALUE : log.epochEnd(last).endOffset();
     }
 
     /** Whether the bucket has later records than the log. Recovery ranks replicas the same way: by epoch, and then by length. */
@@ -33,7 +39,7 @@ public record LogComparison(PartitionIndex index, LogSnapshot log) {
 
     /** The offset from which they differ. Whatever lies below the log's start counts as equal. */
     public long commonEnd() {
-        long high = Math.min(log.endOffset(), index.recordsEnd());
+        long high = Math.min(Math.min(log.endOffset(), laterEpochsStart()), index.recordsEnd());
         long low = Math.min(high, Math.max(log.startOffset(), index.start()));
         while (low < high) {
             long middle = low + (high - low + 1) / 2;

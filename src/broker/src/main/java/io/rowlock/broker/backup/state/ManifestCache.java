@@ -22,12 +22,14 @@ public final class ManifestCache {
 
     private static final System.Logger LOG = System.getLogger(ManifestCache.class.getName());
     private static final String FILE = "bucket-manifest";
-    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    private static final Duration STARTUP_WAIT = Duration.ofSeconds(8);
+ private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private final BucketContext node;
     private final Disk disk;
     private final Path file;
     private final OutageLogger outage;
+ private final long awaitedUntilNanos;
     private final AtomicBoolean loading = new AtomicBoolean();
     private volatile Manifest last = Manifest.empty("");
     private volatile String problem = "";
@@ -36,6 +38,7 @@ public final class ManifestCache {
     public ManifestCache(BucketContext node, Disk disk, Path dataDirectory) {
         this.node = node;
         this.disk = disk;
+ this.awaitedUntilNanos = node.clock().monotonicNanos() + STARTUP_WAIT.toNanos();
         this.file = dataDirectory.resolve(FILE);
         this.outage = new OutageLogger(node.clock(), LOG, "Reading the manifest from the bucket");
         try {
@@ -56,6 +59,14 @@ public final class ManifestCache {
     public @Nullable Manifest current() {
         Manifest known = last;
         return known.id().equals(published(node.image())) ? known : null;
+    }
+
+    /**
+     * Whether a node that has just started should wait for the published manifest. Its copy is far behind, as in a data directory from a
+     * snapshot, whose logs would look complete. It waits only briefly, because the bucket may be down.
+     */
+    public boolean isAwaited() {
+        return BackupState.in(node.image()).manifest().number() > last.id().number() + 1 && node.clock().monotonicNanos() - awaitedUntilNanos < 0;
     }
 
     /** Says why there is no current manifest. */
