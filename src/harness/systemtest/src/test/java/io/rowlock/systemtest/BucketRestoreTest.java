@@ -8,6 +8,7 @@ import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.s3.SeaweedServer;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.ByteBuffer;
@@ -56,6 +57,7 @@ class BucketRestoreTest {
 
     private final Path home = TestServers.freshHome("bucket-restore");
     private final Map<String, String> settings = new HashMap<>(Map.of(
+            "aws.disableEc2Metadata", "true",
             "rowlock.listeners.client.protocol", "SASL_PLAINTEXT",
             "rowlock.security.admin.username", "admin",
             "rowlock.security.admin.password", "secret",
@@ -66,17 +68,18 @@ class BucketRestoreTest {
 
     @Test
     void aLostClusterHasAllThatWasCommittedBeforeTheRecoverableTime() throws Exception {
-        String url = home.resolve("bucket").toUri().toString();
-        settings.put("rowlock.object-storage.url", url);
-        List<Committed> history = runAndLose();
-        try (RowlockCluster cluster = cluster("restored")) {
-            Instant recoverable = restore(cluster, url);
-            cluster.start();
+        try (SeaweedServer bucket = SeaweedServer.start(home.resolve("bucket"))) {
+            settings.putAll(bucket.nodeSettings());
+            List<Committed> history = runAndLose();
+            try (RowlockCluster cluster = cluster("restored")) {
+                Instant recoverable = restore(cluster, bucket.url());
+                cluster.start();
 
-            checkLedger(cluster, history, recoverable);
-            checkOtherTopics(cluster);
-            checkRightsAndSchemas(cluster);
-            checkNewWrites(cluster);
+                checkLedger(cluster, history, recoverable);
+                checkOtherTopics(cluster);
+                checkRightsAndSchemas(cluster);
+                checkNewWrites(cluster);
+            }
         }
     }
 
