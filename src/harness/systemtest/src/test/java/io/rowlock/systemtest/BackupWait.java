@@ -18,7 +18,8 @@ final class BackupWait {
         Wait.until("the recoverable time has passed " + Instant.ofEpochMilli(now), () -> {
             try (Connection connection = postgres.connect();
                     Statement statement = connection.createStatement();
-                    ResultSet state = statement.executeQuery("SELECT value[3]::bigint FROM rowlock.entry WHERE kind = 'backup'")) {
+                    ResultSet state = statement.executeQuery(
+                            "SELECT value[3]::bigint FROM rowlock.entry WHERE kind = 'backup'")) {
                 return state.next() && state.getLong(1) > now;
             }
         });

@@ -107,7 +107,9 @@ class BucketRestoreTest {
                 Wait.until("profiles is compacted", () -> read(root, PROFILES).size() < RECORDS);
                 BackupWait.awaitCurrent(cluster.postgres().access());
                 int backedUp = load.committed().size();
-                Wait.until("more transactions have committed", () -> load.committed().size() > backedUp + 2);
+                Wait.until(
+                        "more transactions have committed",
+                        () -> load.committed().size() > backedUp + 2);
                 cluster.nodes().forEach(ServerProcess::kill);
                 return load.committed();
             }
@@ -122,7 +124,13 @@ class BucketRestoreTest {
                             new NewTopic("profiles", 1, (short) 3)
                                     .configs(Map.of("cleanup.policy", "compact", "segment.bytes", segment)),
                             new NewTopic("archive", 1, (short) 3)
-                                    .configs(Map.of("remote.storage.enable", "true", "local.retention.bytes", "1", "segment.bytes", segment))))
+                                    .configs(Map.of(
+                                            "remote.storage.enable",
+                                            "true",
+                                            "local.retention.bytes",
+                                            "1",
+                                            "segment.bytes",
+                                            segment))))
                     .all());
             Rights.createUser(admin, "alice", "secret");
             Rights.grant(admin, Rights.produceAndConsume("alice", "archive"));
@@ -146,7 +154,8 @@ class BucketRestoreTest {
         Path first = Path.of(topic + "-0", "00000000000000000000.log");
         Wait.until(
                 "the first segment of " + topic + " is only in the bucket",
-                () -> cluster.nodes().stream().noneMatch(node -> Files.exists(node.dataDirectory().resolve(first))));
+                () -> cluster.nodes().stream()
+                        .noneMatch(node -> Files.exists(node.dataDirectory().resolve(first))));
     }
 
     /** Returns the recoverable time. */
@@ -159,7 +168,11 @@ class BucketRestoreTest {
         assertThat(start.err()).contains("restore into the database is incomplete");
 
         String report = node.run(command).expectSuccess().out();
-        assertThat(report).contains("Continuing an interrupted restore", "archive (tiered): end offsets " + RECORDS, "Groups: 1 (readers)");
+        assertThat(report)
+                .contains(
+                        "Continuing an interrupted restore",
+                        "archive (tiered): end offsets " + RECORDS,
+                        "Groups: 1 (readers)");
         Matcher time = Pattern.compile("Recoverable time: (\\S+)").matcher(report);
         assertThat(time.find()).as(report).isTrue();
         return Instant.parse(time.group(1));
@@ -171,7 +184,10 @@ class BucketRestoreTest {
                 Statement statement = connection.createStatement()) {
             statement.execute("SELECT pg_advisory_lock" + WRITER_QUEUE);
             Path output = cluster.home().resolve("interrupted.log");
-            Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
             try {
                 awaitBlocked(statement, "advisory", process, output);
                 connection.setAutoCommit(false);
@@ -187,7 +203,8 @@ class BucketRestoreTest {
     private static void awaitBlocked(Statement statement, String lockType, Process process, Path output) {
         Wait.until("the restore waits for a lock", () -> {
             assertThat(process.isAlive()).as(Files.readString(output)).isTrue();
-            try (ResultSet waiting = statement.executeQuery("SELECT FROM pg_locks WHERE NOT granted AND locktype = '" + lockType + "'")) {
+            try (ResultSet waiting = statement.executeQuery(
+                    "SELECT FROM pg_locks WHERE NOT granted AND locktype = '" + lockType + "'")) {
                 return waiting.next();
             }
         });
@@ -206,16 +223,25 @@ class BucketRestoreTest {
         try (Admin admin = root.admin()) {
             position = Objects.requireNonNull(Clients.committed(admin, GROUP).get(LEDGER.get(0)));
         }
-        List<Committed> beforeTheTime = history.stream().filter(each -> each.at().isBefore(recoverable)).toList();
-        assertThat(beforeTheTime).hasSizeGreaterThanOrEqualTo(10).allMatch(each -> each.offsets().get(0) < position);
-        // The group has passed these, so it would be ahead if one of their records were missing.
-        List<Committed> passed = history.stream().filter(each -> each.offsets().get(0) < position).toList();
+        List<Committed> beforeTheTime =
+                history.stream().filter(each -> each.at().isBefore(recoverable)).toList();
+        assertThat(beforeTheTime).hasSizeGreaterThanOrEqualTo(10);
+        // The last one may have been acknowledged while its offset was still pending.
+        assertThat(position)
+                .isGreaterThan(
+                        beforeTheTime.get(beforeTheTime.size() - 2).offsets().get(0));
+        // The group would be ahead if a transaction that it has passed lacked a record.
+        List<Committed> required = history.stream()
+                .filter(each ->
+                        each.at().isBefore(recoverable) || each.offsets().get(0) < position)
+                .toList();
         assertThat(records).anyMatch(each -> each.partition() == 0 && each.offset() == position - 1);
         for (TopicPartition partition : LEDGER) {
             Map<Long, Integer> found = records.stream()
                     .filter(each -> each.partition() == partition.partition())
                     .collect(Collectors.toMap(ConsumerRecord::offset, NumberedTransactions::numberOf));
-            passed.forEach(each -> assertThat(found).containsEntry(each.offsets().get(partition.partition()), each.number()));
+            required.forEach(
+                    each -> assertThat(found).containsEntry(each.offsets().get(partition.partition()), each.number()));
             assertThat(found.values()).doesNotHaveDuplicates().noneMatch(NumberedTransactions::aborts);
         }
     }
@@ -233,10 +259,13 @@ class BucketRestoreTest {
     private void checkRightsAndSchemas(RowlockCluster cluster) {
         Login alice = login(cluster, "alice");
         assertThat(Clients.get(alice.send("archive", 0, new byte[1])).offset()).isEqualTo(RECORDS);
-        assertThat(Clients.failure(alice.send("ledger", 0, new byte[1]))).isInstanceOf(TopicAuthorizationException.class);
+        assertThat(Clients.failure(alice.send("ledger", 0, new byte[1])))
+                .isInstanceOf(TopicAuthorizationException.class);
         RegistryHttp registry = new RegistryHttp(cluster.node(3), "admin:secret");
         registry.awaitServing();
-        assertThat(registry.get("/subjects/profiles-value/versions/1")).startsWith("200").contains("'id':1", "string");
+        assertThat(registry.get("/subjects/profiles-value/versions/1"))
+                .startsWith("200")
+                .contains("'id':1", "string");
         assertThat(registry.register("other-value", "long")).startsWith("200 {'id':2,");
     }
 

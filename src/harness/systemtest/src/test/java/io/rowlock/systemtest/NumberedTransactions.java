@@ -35,7 +35,8 @@ final class NumberedTransactions implements AutoCloseable {
         settings.put("transactional.id", "numbers");
         producer = Clients.producer(login, settings);
         producer.initTransactions();
-        ended = CompletableFuture.runAsync(() -> run(partitions, group), task -> new Thread(task, "numbered-transactions").start());
+        ended = CompletableFuture.runAsync(
+                () -> run(partitions, group), task -> new Thread(task, "numbered-transactions").start());
     }
 
     static boolean aborts(int number) {
@@ -54,9 +55,11 @@ final class NumberedTransactions implements AutoCloseable {
             List<Future<RecordMetadata>> sent = partitions.stream()
                     .map(each -> producer.send(new ProducerRecord<>(each.topic(), each.partition(), null, value)))
                     .toList();
-            List<Long> offsets = sent.stream().map(each -> Clients.get(each).offset()).toList();
+            List<Long> offsets =
+                    sent.stream().map(each -> Clients.get(each).offset()).toList();
             producer.sendOffsetsToTransaction(
-                    Map.of(partitions.get(0), new OffsetAndMetadata(offsets.get(0) + 1)), new ConsumerGroupMetadata(group));
+                    Map.of(partitions.get(0), new OffsetAndMetadata(offsets.get(0) + 1)),
+                    new ConsumerGroupMetadata(group));
             if (aborts(number)) {
                 producer.abortTransaction();
             } else {

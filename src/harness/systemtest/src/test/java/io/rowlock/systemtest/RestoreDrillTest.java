@@ -41,10 +41,12 @@ class RestoreDrillTest {
 
     @Test
     void aDrillLeavesTheOriginalUnchanged() throws Exception {
-        try (RowlockCluster original = RowlockCluster.direct(home.resolve("original"), 2, TestServers.nodeOptions(), id -> settings);
+        try (RowlockCluster original =
+                        RowlockCluster.direct(home.resolve("original"), 2, TestServers.nodeOptions(), id -> settings);
                 RowlockProcess drill = RowlockProcess.in(home.resolve("drill"), TestServers.nodeOptions(), settings)) {
             original.start();
-            String topic = Clients.topic(original, "orders", List.of(List.of(2, 1)), Map.of("min.insync.replicas", "2"));
+            String topic =
+                    Clients.topic(original, "orders", List.of(List.of(2, 1)), Map.of("min.insync.replicas", "2"));
             String elsewhere = Clients.topic(original, "elsewhere", List.of(List.of(2)), Map.of());
             List<TopicPartition> partitions = List.of(new TopicPartition(topic, 0), new TopicPartition(elsewhere, 0));
             Clients.fill(original, partitions, RECORDS);
@@ -55,8 +57,10 @@ class RestoreDrillTest {
             CommandResult used = original.node(1).run("restore", "--from", url);
             assertThat(used.exitCode()).as(used.toString()).isEqualTo(4);
             assertThat(used.err()).contains("never overwrites a cluster");
-            assertThat(drill.run("restore", "--from", url).expectSuccess().out()).contains("Groups: 2 (queue, sql)", "The cluster is restored");
-            assertThat(drill.run("restore", "--from", url).expectSuccess().out()).contains("Nothing was changed");
+            assertThat(drill.run("restore", "--from", url).expectSuccess().out())
+                    .contains("Groups: 2 (queue, sql)", "The cluster is restored");
+            assertThat(drill.run("restore", "--from", url).expectSuccess().out())
+                    .contains("Nothing was changed");
             drill.start();
 
             assertThat(Clients.readAll(drill, partitions, Map.of())).hasSize(2 * RECORDS);
@@ -71,7 +75,10 @@ class RestoreDrillTest {
 
             assertThat(objects()).containsAllEntriesOf(objects);
             assertThat(Clients.readAll(original, partitions, Map.of())).hasSize(2 * RECORDS);
-            assertThat(drill.run("check", "--bucket", url, "--cluster", originalId).expectSuccess().out()).contains("No damage.");
+            assertThat(drill.run("check", "--bucket", url, "--cluster", originalId)
+                            .expectSuccess()
+                            .out())
+                    .contains("No damage.");
         }
     }
 
@@ -79,7 +86,8 @@ class RestoreDrillTest {
     private static String storeOffsets(RowlockCluster cluster, TopicPartition partition) throws SQLException {
         assertThat(consume(cluster.postgres().access(), partition, 6)).isTrue();
         try (Admin admin = Clients.admin(cluster)) {
-            Clients.done(admin.alterShareGroupOffsets("queue", Map.of(partition, 4L)).all());
+            Clients.done(
+                    admin.alterShareGroupOffsets("queue", Map.of(partition, 4L)).all());
             return Clients.get(admin.describeCluster().clusterId());
         }
     }
@@ -90,8 +98,10 @@ class RestoreDrillTest {
         try (Admin admin = Clients.admin(node)) {
             assertThat(Clients.get(admin.listShareGroupOffsets(Map.of("queue", new ListShareGroupOffsetsSpec()))
                             .partitionsToOffsetInfo("queue")))
-                    .hasEntrySatisfying(partition, found -> assertThat(found.startOffset()).isEqualTo(4));
-            assertThat(Clients.get(admin.describeShareGroups(List.of("queue")).all())).containsKey("queue");
+                    .hasEntrySatisfying(
+                            partition, found -> assertThat(found.startOffset()).isEqualTo(4));
+            assertThat(Clients.get(admin.describeShareGroups(List.of("queue")).all()))
+                    .containsKey("queue");
         }
     }
 
@@ -110,7 +120,8 @@ class RestoreDrillTest {
     /** The chunks and sections of all clusters. Manifests are left out, because the nodes are writing new ones. */
     private Map<Path, ByteBuffer> objects() throws IOException {
         Map<Path, ByteBuffer> objects = new HashMap<>();
-        for (File cluster : Objects.requireNonNull(bucket.toFile().listFiles((parent, name) -> name.startsWith("cluster-")))) {
+        for (File cluster :
+                Objects.requireNonNull(bucket.toFile().listFiles((parent, name) -> name.startsWith("cluster-")))) {
             for (String kind : List.of("partitions", "sections")) {
                 try (Stream<Path> files = Files.walk(cluster.toPath().resolve(kind))) {
                     for (Path file : files.filter(Files::isRegularFile).toList()) {

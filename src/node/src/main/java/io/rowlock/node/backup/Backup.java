@@ -17,7 +17,8 @@ record Backup(Bucket bucket, Manifest manifest, MetadataImage metadata, OffsetsS
                 manifest,
                 MetadataSection.decode(section(bucket, manifest, MetadataSection.NAME)),
                 OffsetsSection.decode(section(bucket, manifest, OffsetsSection.NAME)),
-                RegistryFile.decode(section(bucket, manifest, NodeSections.SCHEMAS), "the section " + NodeSections.SCHEMAS));
+                RegistryFile.decode(
+                        section(bucket, manifest, NodeSections.SCHEMAS), "the section " + NodeSections.SCHEMAS));
     }
 
     private static byte[] section(Bucket bucket, Manifest manifest, String name) throws IOException {

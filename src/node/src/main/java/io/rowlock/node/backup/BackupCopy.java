@@ -27,17 +27,19 @@ record BackupCopy(Backup backup, Bucket target, Clock clock, PrintWriter out) {
             ObjectId object = section.getValue();
             String key = target.keys().section(section.getKey(), object);
             if (!sections.contains(key)) {
-                target.store().copyFrom(source.store(), source.keys().section(section.getKey(), object), key, object.size());
+                target.store()
+                        .copyFrom(source.store(), source.keys().section(section.getKey(), object), key, object.size());
             }
         }
-        return new ExtentWalk(source, backup.metadata(), clock, out).run(backup.manifest().partitions(), partition -> {
-            Set<String> present = resumes ? keys(target.keys().partition(partition)) : Set.of();
-            return extent -> {
-                if (!present.contains(target.keys().extent(partition, extent))) {
-                    copy(partition, extent);
-                }
-            };
-        });
+        return new ExtentWalk(source, backup.metadata(), clock, out)
+                .run(backup.manifest().partitions(), partition -> {
+                    Set<String> present = resumes ? keys(target.keys().partition(partition)) : Set.of();
+                    return extent -> {
+                        if (!present.contains(target.keys().extent(partition, extent))) {
+                            copy(partition, extent);
+                        }
+                    };
+                });
     }
 
     private void copy(PartitionId partition, Extent extent) throws IOException {
@@ -45,8 +47,12 @@ record BackupCopy(Backup backup, Bucket target, Clock clock, PrintWriter out) {
         if (extent.isChunk()) {
             source.readFooter(partition, extent);
         }
-        target.store().copyFrom(
-                source.store(), source.keys().extent(partition, extent), target.keys().extent(partition, extent), extent.object().size());
+        target.store()
+                .copyFrom(
+                        source.store(),
+                        source.keys().extent(partition, extent),
+                        target.keys().extent(partition, extent),
+                        extent.object().size());
     }
 
     private Set<String> keys(String prefix) throws IOException {

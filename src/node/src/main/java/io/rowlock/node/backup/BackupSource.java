@@ -27,17 +27,23 @@ record BackupSource(ObjectStore store) {
         if (newest.isEmpty()) {
             throw new BackupException(
                     Subject.BUCKET,
-                    "There is no backup in " + store.location() + ": name the rowlock.object-storage.url of the original cluster.");
+                    "There is no backup in " + store.location()
+                            + ": name the rowlock.object-storage.url of the original cluster.");
         }
         if (clusterId == null ? newest.size() == 1 : newest.containsKey(clusterId)) {
-            return new Bucket(store, clusterId == null ? newest.keySet().iterator().next() : clusterId);
+            return new Bucket(
+                    store, clusterId == null ? newest.keySet().iterator().next() : clusterId);
         }
         String choices = newest.entrySet().stream()
-                .map(each -> "\n  " + each.getKey() + "  manifest " + each.getValue().number() + ", begun at "
-                        + Instant.ofEpochMilli(each.getValue().startedAtMillis()))
+                .map(each ->
+                        "\n  " + each.getKey() + "  manifest " + each.getValue().number() + ", begun at "
+                                + Instant.ofEpochMilli(each.getValue().startedAtMillis()))
                 .collect(Collectors.joining());
-        String problem = clusterId == null ? " has the backups of several clusters." : " has no backup of cluster " + clusterId + ".";
-        throw new BackupException(Subject.ARGUMENTS, store.location() + problem + " Choose one with --cluster:" + choices);
+        String problem = clusterId == null
+                ? " has the backups of several clusters."
+                : " has no backup of cluster " + clusterId + ".";
+        throw new BackupException(
+                Subject.ARGUMENTS, store.location() + problem + " Choose one with --cluster:" + choices);
     }
 
     /** The newest complete backup that the options allow. Names each damaged one that it skips. */
@@ -58,8 +64,10 @@ record BackupSource(ObjectStore store) {
         ManifestId last = all.get(all.size() - 1);
         throw new BackupException(
                 Subject.BUCKET,
-                "Cluster " + bucket.keys().clusterId() + " has no complete and readable backup" + options.describeLimit()
-                        + ". Its manifests go from " + first.number() + ", begun at " + Instant.ofEpochMilli(first.startedAtMillis())
+                "Cluster " + bucket.keys().clusterId() + " has no complete and readable backup"
+                        + options.describeLimit()
+                        + ". Its manifests go from " + first.number() + ", begun at "
+                        + Instant.ofEpochMilli(first.startedAtMillis())
                         + ", to " + last.number() + ", begun at " + Instant.ofEpochMilli(last.startedAtMillis()) + ".");
     }
 }

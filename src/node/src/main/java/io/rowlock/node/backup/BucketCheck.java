@@ -33,12 +33,15 @@ public record BucketCheck(ObjectStore store, Clock clock, PrintWriter out) {
         List<String> damage = new ArrayList<>();
         Manifest manifest = newestReadable(bucket, damage);
         if (manifest != null) {
-            out.println("Checking manifest " + manifest.id().number() + " of cluster " + manifest.clusterId() + " in " + store.location() + ".");
-            out.println(manifest.recoverableAtMillis() < 0
-                    ? "The first backup is not complete yet, so it cannot be restored."
-                    : "Recoverable time: " + Instant.ofEpochMilli(manifest.recoverableAtMillis()));
+            out.println("Checking manifest " + manifest.id().number() + " of cluster " + manifest.clusterId() + " in "
+                    + store.location() + ".");
+            out.println(
+                    manifest.recoverableAtMillis() < 0
+                            ? "The first backup is not complete yet, so it cannot be restored."
+                            : "Recoverable time: " + Instant.ofEpochMilli(manifest.recoverableAtMillis()));
             ExtentWalk walk = new ExtentWalk(bucket, checkSections(bucket, manifest, damage), clock, out);
-            damage.addAll(walk.run(manifest.partitions(), partition -> extent -> checkBlocks(bucket, partition, extent)));
+            damage.addAll(
+                    walk.run(manifest.partitions(), partition -> extent -> checkBlocks(bucket, partition, extent)));
             out.println("Intact chunks and pages: " + walk.visited());
         }
         damage.forEach(out::println);
@@ -59,7 +62,8 @@ public record BucketCheck(ObjectStore store, Clock clock, PrintWriter out) {
     }
 
     /** Returns the metadata, which is empty if its section is damaged. */
-    private static MetadataImage checkSections(Bucket bucket, Manifest manifest, List<String> damage) throws IOException {
+    private static MetadataImage checkSections(Bucket bucket, Manifest manifest, List<String> damage)
+            throws IOException {
         MetadataImage metadata = MetadataImage.EMPTY;
         for (Map.Entry<String, ObjectId> section : new TreeMap<>(manifest.sections()).entrySet()) {
             try {

@@ -51,8 +51,11 @@ final class ExtentWalk {
     }
 
     /** Returns a sentence for each damaged or missing object. */
-    List<String> run(Map<PartitionId, Manifest.Listing> partitions, Visitors visitors) throws IOException, InterruptedException {
-        total = partitions.values().stream().mapToLong(listing -> listing.index().objects()).sum();
+    List<String> run(Map<PartitionId, Manifest.Listing> partitions, Visitors visitors)
+            throws IOException, InterruptedException {
+        total = partitions.values().stream()
+                .mapToLong(listing -> listing.index().objects())
+                .sum();
         printedAtNanos = clock.monotonicNanos();
         try (ParallelRequests requests = new ParallelRequests()) {
             for (Map.Entry<PartitionId, Manifest.Listing> each : partitions.entrySet()) {

@@ -1,9 +1,9 @@
 package io.rowlock.node.backup;
 
 import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.node.rebuild.MetadataSnapshot;
 import java.io.IOException;
 import java.util.List;

@@ -26,7 +26,8 @@ record OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
 
     static OffsetsSection read(Sql sql) {
         List<SavedOffset> offsets = SavedOffsetRows.read(sql);
-        return new OffsetsSection(sql.single("SELECT next_id FROM rowlock.producer_id", row -> row.getLong(1)), offsets);
+        return new OffsetsSection(
+                sql.single("SELECT next_id FROM rowlock.producer_id", row -> row.getLong(1)), offsets);
     }
 
     byte[] encode() throws IOException {

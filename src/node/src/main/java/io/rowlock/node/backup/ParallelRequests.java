@@ -18,7 +18,8 @@ final class ParallelRequests implements AutoCloseable {
         void run() throws IOException;
     }
 
-    private final int threads = (int) Math.max(1, Math.min(THREADS_MAX, Runtime.getRuntime().maxMemory() / BYTES_PER_THREAD));
+    private final int threads =
+            (int) Math.max(1, Math.min(THREADS_MAX, Runtime.getRuntime().maxMemory() / BYTES_PER_THREAD));
     private final Semaphore idle = new Semaphore(threads);
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private final WorkerPool pool = new WorkerPool("rowlock-bucket-command", threads, failure::set);

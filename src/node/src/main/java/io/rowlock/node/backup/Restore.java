@@ -1,6 +1,5 @@
 package io.rowlock.node.backup;
 
-import javax.sql.DataSource;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.Manifest;
@@ -23,6 +22,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +35,8 @@ public final class Restore {
             "set quarkus.datasource.jdbc.url to an empty database, or rowlock.data-dir to an empty directory for the embedded PostgreSQL.";
 
     /** A database before the restore. The components are null if no restore has begun in it. */
-    private record State(@Nullable String clusterId, @Nullable RestoreOrigin origin) {}
+    private record State(
+            @Nullable String clusterId, @Nullable RestoreOrigin origin) {}
 
     private final BackupSource source;
     private final ObjectStore target;
@@ -75,7 +76,8 @@ public final class Restore {
         RestoreOrigin begun = state.origin();
         if (begun != null && begun.finished()) {
             out.println("The database already holds cluster " + state.clusterId() + ", restored from manifest "
-                    + begun.manifest().number() + " of cluster " + begun.clusterId() + ". Nothing was changed, and the nodes can start.");
+                    + begun.manifest().number() + " of cluster " + begun.clusterId()
+                    + ". Nothing was changed, and the nodes can start.");
             return;
         }
         precondition.run();
@@ -83,7 +85,9 @@ public final class Restore {
             RestorePlan plan = new RestorePlan(choose(begun), options);
             new RestoreReport(plan, out).print();
             migration.run();
-            State claimed = ClusterRebuild.underLock(dataSource, connection -> begin(connection, state, plan.backup().manifest()));
+            State claimed = ClusterRebuild.underLock(
+                    dataSource,
+                    connection -> begin(connection, state, plan.backup().manifest()));
             String clusterId = Objects.requireNonNull(claimed.clusterId());
             Manifest manifest = copy(plan, clusterId);
             ClusterRebuild.underLock(dataSource, connection -> finish(connection, claimed, plan, manifest));
@@ -97,11 +101,13 @@ public final class Restore {
     private State read(Connection connection) throws SQLException {
         RestoreOrigin origin = ClusterRestore.origin(connection);
         String clusterId = DatabaseContents.read(connection).clusterId();
-        boolean usable = (origin != null && origin.finished()) ? options.allows(origin) : ClusterRestore.isUnused(connection);
+        boolean usable =
+                (origin != null && origin.finished()) ? options.allows(origin) : ClusterRestore.isUnused(connection);
         if (!usable) {
             throw new BackupException(
                     Subject.DATABASE,
-                    "The database holds cluster " + clusterId + ", and a restore never overwrites a cluster: " + USE_AN_EMPTY_DATABASE);
+                    "The database holds cluster " + clusterId + ", and a restore never overwrites a cluster: "
+                            + USE_AN_EMPTY_DATABASE);
         }
         return new State(origin == null ? null : clusterId, origin);
     }
@@ -146,7 +152,8 @@ public final class Restore {
         if (!damage.isEmpty() && !options.ignoreDamage()) {
             throw new BackupException(
                     Subject.BUCKET,
-                    "The restore is incomplete, because objects are damaged or missing: " + damage.size() + ". Put them back and repeat"
+                    "The restore is incomplete, because objects are damaged or missing: " + damage.size()
+                            + ". Put them back and repeat"
                             + " the command, choose an earlier backup with --manifest, or add --ignore-damage.");
         }
         Manifest manifest = plan.manifest(clusterId);
@@ -156,13 +163,15 @@ public final class Restore {
         return manifest;
     }
 
-    private boolean finish(Connection connection, State claimed, RestorePlan plan, Manifest manifest) throws SQLException {
+    private boolean finish(Connection connection, State claimed, RestorePlan plan, Manifest manifest)
+            throws SQLException {
         requireUnchanged(connection, claimed);
         ClusterRestore.finish(
                 connection,
                 plan.image(),
                 plan.backup().offsets().nextProducerId(),
-                new BackupState(manifest.id(), 0, manifest.recoverableAtMillis(), manifest.bytes(), target.location(), ""));
+                new BackupState(
+                        manifest.id(), 0, manifest.recoverableAtMillis(), manifest.bytes(), target.location(), ""));
         Sql sql = new Sql(connection);
         SavedOffsetRows.write(sql, plan.offsets());
         RegistryRestore.write(sql, plan.backup().schemas());
@@ -172,12 +181,15 @@ public final class Restore {
     private void requireUnchanged(Connection connection, State expected) throws SQLException {
         if (!read(connection).equals(expected)) {
             throw new BackupException(
-                    Subject.DATABASE, "Another restore has changed the database meanwhile: wait for it, and repeat the command.");
+                    Subject.DATABASE,
+                    "Another restore has changed the database meanwhile: wait for it, and repeat the command.");
         }
     }
 
     private static BackupException unusable(IOException failure) {
         return new BackupException(
-                Subject.BUCKET, "The restore failed: " + failure.getMessage() + ". Repeat the command to continue.", failure);
+                Subject.BUCKET,
+                "The restore failed: " + failure.getMessage() + ". Repeat the command to continue.",
+                failure);
     }
 }

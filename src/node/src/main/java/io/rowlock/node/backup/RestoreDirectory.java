@@ -20,7 +20,8 @@ public record RestoreDirectory(Disk disk, Path path) {
             if (disk.exists(path) && disk.list(path).stream().anyMatch(RestoreDirectory::showsUse)) {
                 throw new BackupException(
                         Subject.DIRECTORY,
-                        "The data directory " + path + " belongs to a cluster: set rowlock.data-dir to an empty directory.");
+                        "The data directory " + path
+                                + " belongs to a cluster: set rowlock.data-dir to an empty directory.");
             }
         } catch (IOException e) {
             throw unusable(e);
@@ -42,7 +43,8 @@ public record RestoreDirectory(Disk disk, Path path) {
             if (lock == null) {
                 throw new BackupException(
                         Subject.DIRECTORY,
-                        "The data directory " + path + " is in use: stop that process, or set another rowlock.data-dir.");
+                        "The data directory " + path
+                                + " is in use: stop that process, or set another rowlock.data-dir.");
             }
             return lock;
         } catch (IOException e) {

@@ -34,6 +34,7 @@ public record RestoreOptions(
     }
 
     String describeLimit() {
-        return (manifest == null ? "" : " with the manifest " + manifest) + (before == null ? "" : " that began before " + before);
+        return (manifest == null ? "" : " with the manifest " + manifest)
+                + (before == null ? "" : " that began before " + before);
     }
 }

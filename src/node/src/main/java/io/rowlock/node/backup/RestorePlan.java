@@ -36,7 +36,9 @@ record RestorePlan(Backup backup, RestoreOptions options) {
 
     /** In the order of their names. */
     List<TopicInfo> originalTopics() {
-        return backup.metadata().topics().stream().sorted(Comparator.comparing(TopicInfo::name)).toList();
+        return backup.metadata().topics().stream()
+                .sorted(Comparator.comparing(TopicInfo::name))
+                .toList();
     }
 
     PartitionIndex index(UUID topicId, int partition) {
@@ -51,9 +53,14 @@ record RestorePlan(Backup backup, RestoreOptions options) {
             List<PartitionInfo> partitions = new ArrayList<>();
             for (PartitionInfo original : topic.partitions()) {
                 // Clients that outlive the original cluster ignore metadata with a lower epoch than they have seen.
-                int epoch = Math.max(original.leaderEpoch(), index(topic.id(), original.index()).epochs().latest())
+                int epoch = Math.max(
+                                original.leaderEpoch(),
+                                index(topic.id(), original.index()).epochs().latest())
                         + RollbackCheck.EPOCHS_MARGIN;
-                partitions.add(options.nodes().isEmpty() ? onThisNode(original, epoch) : onGivenNodes(original, epoch, placed++));
+                partitions.add(
+                        options.nodes().isEmpty()
+                                ? onThisNode(original, epoch)
+                                : onGivenNodes(original, epoch, placed++));
             }
             topics.add(new TopicInfo(topic.id(), topic.name(), topic.internal(), partitions, topic.configs()));
         }
@@ -105,7 +112,10 @@ record RestorePlan(Backup backup, RestoreOptions options) {
         Map<PartitionId, Manifest.Listing> listings = new HashMap<>();
         original.partitions().forEach((id, listing) -> {
             long end = listing.index().recordsEnd();
-            listings.put(id, new Manifest.Listing(listing.index().endingAt(end), listing.index().tiered() ? end : 0));
+            listings.put(
+                    id,
+                    new Manifest.Listing(
+                            listing.index().endingAt(end), listing.index().tiered() ? end : 0));
         });
         return new Manifest(clusterId, original.id(), original.recoverableAtMillis(), original.sections(), listings);
     }

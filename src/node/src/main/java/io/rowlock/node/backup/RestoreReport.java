@@ -42,7 +42,11 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                 .distinct()
                 .toList();
         out.println("Groups: " + groups.size() + (groups.isEmpty() ? "" : " (" + brief(groups) + ")"));
-        out.println("Schemas: " + backup.schemas().entries().filter(each -> each instanceof SchemaEntry && !each.isTombstone()).count());
+        out.println("Schemas: "
+                + backup.schemas()
+                        .entries()
+                        .filter(each -> each instanceof SchemaEntry && !each.isTombstone())
+                        .count());
         printTransactions();
         printPlacement();
         printWarnings(backup.metadata());
@@ -53,7 +57,8 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                 .map(partition -> plan.index(topic.id(), partition.index()).recordsEnd())
                 .toList();
         boolean paused = Boolean.parseBoolean(topic.configs().get(TieringConfigs.COPY_DISABLE.name()));
-        out.println("  " + topic.name() + (TieringConfigs.isEnabled(topic.configs()) ? " (tiered)" : "") + ": end offsets " + brief(ends)
+        out.println("  " + topic.name() + (TieringConfigs.isEnabled(topic.configs()) ? " (tiered)" : "")
+                + ": end offsets " + brief(ends)
                 + (paused ? ". Records are missing, because " + TieringConfigs.COPY_DISABLE.name() + " is true" : ""));
     }
 
@@ -81,7 +86,9 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
             ChunkFooter footer = plan.backup().bucket().readFooter(new PartitionId(topic.id(), partition), last);
             return footer.unfinished().stream()
                     .map(producer -> name + "producer " + producer
-                            + (footer.isAborted(producer, last.end()) ? ", aborted" : ", committed, and may lack its later records"))
+                            + (footer.isAborted(producer, last.end())
+                                    ? ", aborted"
+                                    : ", committed, and may lack its later records"))
                     .toList();
         } catch (DamagedObjectException e) {
             return List.of(name + "unknown, because " + e.getMessage());
@@ -91,15 +98,17 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
     private void printPlacement() {
         RestoreOptions options = plan.options();
         Set<Integer> original = new TreeSet<>();
-        plan.originalTopics().forEach(topic -> topic.partitions().forEach(partition -> original.addAll(partition.replicas())));
+        plan.originalTopics()
+                .forEach(topic -> topic.partitions().forEach(partition -> original.addAll(partition.replicas())));
         if (!options.nodes().isEmpty()) {
-            out.println("Replicas: " + (options.nodes().containsAll(original) ? "as in the original, on" : "spread over") + " the nodes "
-                    + brief(new TreeSet<>(options.nodes())));
+            out.println(
+                    "Replicas: " + (options.nodes().containsAll(original) ? "as in the original, on" : "spread over")
+                            + " the nodes " + brief(new TreeSet<>(options.nodes())));
         } else if (Set.of(options.nodeId()).containsAll(original)) {
             out.println("Replicas: all on node " + options.nodeId());
         } else {
-            out.println("Replicas: all on node " + options.nodeId() + ". They move to the original nodes (" + brief(original)
-                    + ") as those start.");
+            out.println("Replicas: all on node " + options.nodeId() + ". They move to the original nodes ("
+                    + brief(original) + ") as those start.");
         }
     }
 
@@ -108,10 +117,12 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                 .filter(link -> link.mode().followsSource())
                 .forEach(link -> out.println("The link " + link.name() + " is paused."));
         if (metadata.entries().get(AuthenticatingNodes.ANY)) {
-            out.println("The original authenticated its clients. ACLs apply only if the new nodes' listeners do so too.");
+            out.println(
+                    "The original authenticated its clients. ACLs apply only if the new nodes' listeners do so too.");
         }
         if (RestoredRights.areInDoubt(metadata.entries())) {
-            out.println("The original served only super users, because its users and ACLs were unconfirmed. Review them.");
+            out.println(
+                    "The original served only super users, because its users and ACLs were unconfirmed. Review them.");
         }
     }
 

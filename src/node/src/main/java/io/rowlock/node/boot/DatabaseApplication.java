@@ -63,8 +63,7 @@ public class DatabaseApplication implements QuarkusApplication {
      * @param embedded null if a database is configured
      * @throws ExecutionException with the failure as its cause
      */
-    static void execute(Task task, NodeSettings settings, @Nullable EmbeddedPostgresStep embedded)
-            throws Exception {
+    static void execute(Task task, NodeSettings settings, @Nullable EmbeddedPostgresStep embedded) throws Exception {
         Job job = new Job(task, settings, embedded, new StartupSteps(new SystemClock()), new CompletableFuture<>());
         current = job;
         System.setProperty("quarkus.http.host-enabled", "false");

@@ -59,10 +59,17 @@ final class RestoreCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--from", paramLabel = "URL", required = true, description = "The original's rowlock.object-storage.url. It is only read.")
+    @Option(
+            names = "--from",
+            paramLabel = "URL",
+            required = true,
+            description = "The original's rowlock.object-storage.url. It is only read.")
     String from = "";
 
-    @Option(names = "--cluster", paramLabel = "ID", description = "The original's id. Needed if the URL has several clusters.")
+    @Option(
+            names = "--cluster",
+            paramLabel = "ID",
+            description = "The original's id. Needed if the URL has several clusters.")
     @Nullable
     String cluster;
 
@@ -70,7 +77,10 @@ final class RestoreCommand implements Callable<Integer> {
     @Nullable
     Long manifest;
 
-    @Option(names = "--before", paramLabel = "TIME", description = "Restore the newest backup that began before this time, such as 2026-03-01T14:30:00Z.")
+    @Option(
+            names = "--before",
+            paramLabel = "TIME",
+            description = "Restore the newest backup that began before this time, such as 2026-03-01T14:30:00Z.")
     @Nullable
     String before;
 
@@ -78,7 +88,8 @@ final class RestoreCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "ID",
             split = ",",
-            description = "The new cluster's nodes. Default: this node has all partitions until the original nodes start.")
+            description =
+                    "The new cluster's nodes. Default: this node has all partitions until the original nodes start.")
     Set<Integer> nodes = new HashSet<>();
 
     @Option(names = "--ignore-damage", description = "Finish without the objects that are damaged or missing.")
@@ -111,13 +122,16 @@ final class RestoreCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "A node id is negative: write numbers of 0 or more.");
         }
         if (manifest != null && before != null) {
-            throw new ParameterException(spec.commandLine(), "--manifest and --before exclude each other: give one of them.");
+            throw new ParameterException(
+                    spec.commandLine(), "--manifest and --before exclude each other: give one of them.");
         }
         try {
             return before == null ? null : OffsetDateTime.parse(before).toInstant();
         } catch (DateTimeParseException e) {
             throw new ParameterException(
-                    spec.commandLine(), "--before is '" + before + "': write a time with its zone, such as 2026-03-01T14:30:00Z.", e);
+                    spec.commandLine(),
+                    "--before is '" + before + "': write a time with its zone, such as 2026-03-01T14:30:00Z.",
+                    e);
         }
     }
 
@@ -141,7 +155,12 @@ final class RestoreCommand implements Callable<Integer> {
         }
         try (ObjectStore source = ObjectStores.open(own.withUrl(from));
                 ObjectStore target = ObjectStores.open(own)) {
-            Restore restore = new Restore(source, target, options, new SystemClock(), spec.commandLine().getOut());
+            Restore restore = new Restore(
+                    source,
+                    target,
+                    options,
+                    new SystemClock(),
+                    spec.commandLine().getOut());
             if (dryRun) {
                 restore.preview();
             } else {
@@ -151,8 +170,10 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     private void restore(Restore restore, NodeSettings settings) throws Exception {
-        RestoreDirectory directory = new RestoreDirectory(new RealDisk(), settings.dataDir().toAbsolutePath().normalize());
-        DatabaseApplication.Task task = (database, migration) -> restore.run(database, migration, directory::requireUnused);
+        RestoreDirectory directory = new RestoreDirectory(
+                new RealDisk(), settings.dataDir().toAbsolutePath().normalize());
+        DatabaseApplication.Task task =
+                (database, migration) -> restore.run(database, migration, directory::requireUnused);
         PrintWriter out = spec.commandLine().getOut();
         if (settings.databaseUrl() != null) {
             out.println("Database: " + DatabaseUrl.withoutSecrets(settings.databaseUrl()));
@@ -162,7 +183,8 @@ final class RestoreCommand implements Callable<Integer> {
         if (!Set.of(settings.nodeId()).containsAll(nodes)) {
             throw new BackupException(
                     Subject.ARGUMENTS,
-                    "--nodes names other nodes than " + settings.nodeId() + ", but no database is configured: set quarkus.datasource.jdbc.url as for the nodes.");
+                    "--nodes names other nodes than " + settings.nodeId()
+                            + ", but no database is configured: set quarkus.datasource.jdbc.url as for the nodes.");
         }
         if (!EmbeddedPostgres.existsIn(directory.path())) {
             directory.requireUnused();

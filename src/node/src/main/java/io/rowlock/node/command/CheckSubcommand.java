@@ -45,7 +45,10 @@ final class CheckSubcommand implements Callable<Integer> {
     @Nullable
     Path directory;
 
-    @Option(names = "--bucket", paramLabel = "URL", description = "Check the backup at this rowlock.object-storage.url.")
+    @Option(
+            names = "--bucket",
+            paramLabel = "URL",
+            description = "Check the backup at this rowlock.object-storage.url.")
     @Nullable
     String bucket;
 
@@ -79,7 +82,8 @@ final class CheckSubcommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "Name a DIRECTORY, or a backup with --bucket.");
         }
         if (cluster != null || !settingArguments.isEmpty()) {
-            String extra = cluster != null ? "--cluster" : settingArguments.get(0).replaceFirst("(?s)=.*", "");
+            String extra =
+                    cluster != null ? "--cluster" : settingArguments.get(0).replaceFirst("(?s)=.*", "");
             throw new ParameterException(spec.commandLine(), "The check of a directory does not take '" + extra + "'.");
         }
         CheckCommand.Options options = options();
@@ -101,7 +105,8 @@ final class CheckSubcommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--bucket is empty: write the backup's URL.");
         }
         try (ObjectStore store = ObjectStores.open(settings)) {
-            boolean intact = new BucketCheck(store, new SystemClock(), spec.commandLine().getOut()).run(cluster);
+            boolean intact =
+                    new BucketCheck(store, new SystemClock(), spec.commandLine().getOut()).run(cluster);
             return intact ? CheckCommand.INTACT : CheckCommand.DAMAGED;
         } catch (BackupException e) {
             spec.commandLine().getErr().println(e.getMessage());

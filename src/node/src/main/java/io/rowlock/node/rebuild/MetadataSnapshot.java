@@ -83,11 +83,14 @@ public final class MetadataSnapshot {
                     .write("metadataVersion", image.version());
             writeSettings(json, "clusterSettings", image.brokerOverrides().allNodes());
             json.writeStartObject("nodeSettings");
-            new TreeMap<>(image.brokerOverrides().byNode()).forEach((node, values) -> writeSettings(json, node.toString(), values));
+            new TreeMap<>(image.brokerOverrides().byNode())
+                    .forEach((node, values) -> writeSettings(json, node.toString(), values));
             json.writeEnd();
             writeEntries(json, image.entries());
             json.writeStartArray("topics");
-            image.topics().stream().sorted(Comparator.comparing(TopicInfo::name)).forEach(topic -> writeTopic(json, topic));
+            image.topics().stream()
+                    .sorted(Comparator.comparing(TopicInfo::name))
+                    .forEach(topic -> writeTopic(json, topic));
             json.writeEnd().writeEnd();
         }
         return bytes.toByteArray();
@@ -99,11 +102,10 @@ public final class MetadataSnapshot {
             json.writeStartArray(kind);
             Map<List<String>, List<String>> sorted = new TreeMap<>(KEY_ORDER);
             sorted.putAll(entries.rows(kind));
-            sorted
-                    .forEach((key, value) -> json.writeStartObject()
-                            .write("key", JSON.createArrayBuilder(key).build())
-                            .write("value", JSON.createArrayBuilder(value).build())
-                            .writeEnd());
+            sorted.forEach((key, value) -> json.writeStartObject()
+                    .write("key", JSON.createArrayBuilder(key).build())
+                    .write("value", JSON.createArrayBuilder(value).build())
+                    .writeEnd());
             json.writeEnd();
         }
         json.writeEnd();

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class RegistryRestore {
 
     private static final String INSERT_SCHEMAS = """
-            INSERT INTO rowlock.registry_schema (id, fingerprint, schema_type, schema_text, schema_references, imported_guid, stamp, revision)
+            INSERT INTO rowlock.registry_schema (
+                id, fingerprint, schema_type, schema_text, schema_references, imported_guid, stamp, revision)
             SELECT *, 1 FROM unnest(?::integer[], ?::text[], ?::text[], ?::text[], ?::text[], ?::text[], ?::bigint[])
             """;
 
@@ -41,7 +42,9 @@ public final class RegistryRestore {
                 texts(schemas, SchemaEntry::fingerprint),
                 definitions(schemas, SchemaDefinition::type),
                 definitions(schemas, SchemaDefinition::text),
-                definitions(schemas, each -> SchemaReference.toJson(each.references()).encode()),
+                definitions(
+                        schemas,
+                        each -> SchemaReference.toJson(each.references()).encode()),
                 texts(schemas, SchemaEntry::importedGuid),
                 Sql.longs(schemas, SchemaEntry::stamp));
         List<VersionEntry> versions = only(VersionEntry.class, image);
@@ -74,6 +77,10 @@ public final class RegistryRestore {
     }
 
     private static <T> Sql.Column texts(List<T> rows, Function<T, @Nullable Object> field) {
-        return Sql.column("text", rows.stream().map(row -> Objects.toString(field.apply(row), null)).toList());
+        return Sql.column(
+                "text",
+                rows.stream()
+                        .map(row -> Objects.toString(field.apply(row), null))
+                        .toList());
     }
 }

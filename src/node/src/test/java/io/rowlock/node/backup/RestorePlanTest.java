@@ -35,23 +35,29 @@ class RestorePlanTest {
     void withoutNodesEachPartitionMovesFromThisNodeToItsOriginalReplicas() throws IOException {
         List<PartitionInfo> partitions = orders();
 
-        assertThat(partitions).extracting(PartitionInfo::targetReplicas).containsExactly(List.of(1, 2, 3), List.of(2, 3, 4));
+        assertThat(partitions)
+                .extracting(PartitionInfo::targetReplicas)
+                .containsExactly(List.of(1, 2, 3), List.of(2, 3, 4));
         assertThat(partitions).extracting(PartitionInfo::originalReplicas).containsOnly(List.of(1));
         assertThat(partitions).extracting(PartitionInfo::inSyncReplicas).containsOnly(List.of(1));
     }
 
     @Test
     void theGivenNodesKeepTheOriginalReplicasThatTheyInclude() throws IOException {
-        assertThat(orders(1, 2, 3)).extracting(PartitionInfo::replicas).containsExactly(List.of(1, 2, 3), List.of(3, 1, 2));
+        assertThat(orders(1, 2, 3))
+                .extracting(PartitionInfo::replicas)
+                .containsExactly(List.of(1, 2, 3), List.of(3, 1, 2));
         assertThat(orders(8, 9)).extracting(PartitionInfo::replicas).containsExactly(List.of(9, 8), List.of(8, 9));
-        assertThat(orders(8, 9)).allMatch(each -> each.inSyncReplicas().equals(each.replicas()) && !each.isReassigning());
+        assertThat(orders(8, 9))
+                .allMatch(each -> each.inSyncReplicas().equals(each.replicas()) && !each.isReassigning());
     }
 
     @Test
     void leaderEpochsAreAboveThoseOfTheRecordsAndTheMetadata() throws IOException {
         assertThat(orders())
                 .extracting(PartitionInfo::leaderEpoch)
-                .containsExactly(SampleBackup.RECORD_EPOCH + RollbackCheck.EPOCHS_MARGIN, 2 + RollbackCheck.EPOCHS_MARGIN);
+                .containsExactly(
+                        SampleBackup.RECORD_EPOCH + RollbackCheck.EPOCHS_MARGIN, 2 + RollbackCheck.EPOCHS_MARGIN);
     }
 
     @Test

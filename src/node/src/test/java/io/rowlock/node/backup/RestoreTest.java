@@ -38,7 +38,8 @@ class RestoreTest {
 
     @Test
     void aDryRunReportsTheBackupAndWritesNothing() throws Exception {
-        sample.offsets = List.of(new SavedOffset(SavedOffset.Kind.COMMITTED, "bill\033ing", SampleBackup.ORDERS.topicId(), 0, 5, ""));
+        sample.offsets = List.of(
+                new SavedOffset(SavedOffset.Kind.COMMITTED, "bill\033ing", SampleBackup.ORDERS.topicId(), 0, 5, ""));
         sample.write(1, true);
         List<String> before = sample.store.keys();
 
@@ -60,7 +61,8 @@ class RestoreTest {
         sample.store.damage(sample.section(sample.write(2, true), OffsetsSection.NAME), 0);
         sample.store.damage(sample.bucket.keys().manifest(sample.write(3, true).id()), 10);
 
-        assertThat(preview(options())).containsSubsequence("Skipping manifest 3", "Skipping manifest 2", "Backup: manifest 1 ");
+        assertThat(preview(options()))
+                .containsSubsequence("Skipping manifest 3", "Skipping manifest 2", "Backup: manifest 1 ");
     }
 
     @Test
@@ -69,8 +71,10 @@ class RestoreTest {
             sample.write(number, number > 1);
         }
 
-        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false))).contains("Backup: manifest 3 ");
-        assertThat(preview(new RestoreOptions(null, null, Instant.ofEpochSecond(3), 1, Set.of(), false))).contains("Backup: manifest 2 ");
+        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false)))
+                .contains("Backup: manifest 3 ");
+        assertThat(preview(new RestoreOptions(null, null, Instant.ofEpochSecond(3), 1, Set.of(), false)))
+                .contains("Backup: manifest 2 ");
         assertThatExceptionOfType(BackupException.class)
                 .isThrownBy(() -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false)))
                 .withMessageContainingAll("no complete and readable backup with the manifest 1", "from 1", "to 4");
@@ -78,17 +82,22 @@ class RestoreTest {
 
     @Test
     void needsOneClusterWithAManifest() throws Exception {
-        assertThatExceptionOfType(BackupException.class).isThrownBy(() -> preview(options())).withMessageContaining("no backup in");
+        assertThatExceptionOfType(BackupException.class)
+                .isThrownBy(() -> preview(options()))
+                .withMessageContaining("no backup in");
         sample.write(1, true);
-        new Bucket(sample.store, "other").write(new Manifest("other", new ManifestId(5, 60_000, 1), -1, Map.of(), Map.of()));
+        new Bucket(sample.store, "other")
+                .write(new Manifest("other", new ManifestId(5, 60_000, 1), -1, Map.of(), Map.of()));
 
         assertThatExceptionOfType(BackupException.class)
                 .isThrownBy(() -> preview(options()))
-                .withMessageContainingAll("--cluster", "original  manifest 1", "other  manifest 5, begun at 1970-01-01T00:01:00Z");
+                .withMessageContainingAll(
+                        "--cluster", "original  manifest 1", "other  manifest 5, begun at 1970-01-01T00:01:00Z");
         assertThatExceptionOfType(BackupException.class)
                 .isThrownBy(() -> preview(new RestoreOptions("typo", null, null, 1, Set.of(), false)))
                 .withMessageContaining("no backup of cluster typo");
-        assertThat(preview(new RestoreOptions(SampleBackup.CLUSTER, null, null, 1, Set.of(), false))).contains("of cluster original");
+        assertThat(preview(new RestoreOptions(SampleBackup.CLUSTER, null, null, 1, Set.of(), false)))
+                .contains("of cluster original");
     }
 
     @Test

@@ -60,14 +60,17 @@ final class SampleBackup {
                 index = append(ORDERS, index, new RecordBatchBuilder(CompressionType.NONE));
             }
             orders = new ExtentTree(bucket, ORDERS).fold(index, 1, () -> 1);
-            RecordBatchBuilder open = new RecordBatchBuilder(CompressionType.NONE).producer(PRODUCER, (short) 0, 0).transactional();
+            RecordBatchBuilder open = new RecordBatchBuilder(CompressionType.NONE)
+                    .producer(PRODUCER, (short) 0, 0)
+                    .transactional();
             archive = append(ARCHIVE, PartitionIndex.startingAt(100, true), open);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private PartitionIndex append(PartitionId partition, PartitionIndex index, RecordBatchBuilder batch) throws IOException {
+    private PartitionIndex append(PartitionId partition, PartitionIndex index, RecordBatchBuilder batch)
+            throws IOException {
         ChunkWriter chunk = new ChunkWriter(index, 0);
         batch.baseOffset(index.end()).leaderEpoch(RECORD_EPOCH).add(0, null, new byte[] {1});
         chunk.add(ByteBufUtil.getBytes(batch.build()), List.of());
@@ -76,8 +79,18 @@ final class SampleBackup {
 
     MetadataImage image(long version) {
         List<TopicInfo> topics = List.of(
-                new TopicInfo(ORDERS.topicId(), "orders", false, List.of(partition(0, 1, 2, 3), partition(1, 2, 3, 4)), Map.of()),
-                new TopicInfo(ARCHIVE.topicId(), "archive", false, List.of(partition(0, 1)), Map.of("remote.storage.enable", "true")));
+                new TopicInfo(
+                        ORDERS.topicId(),
+                        "orders",
+                        false,
+                        List.of(partition(0, 1, 2, 3), partition(1, 2, 3, 4)),
+                        Map.of()),
+                new TopicInfo(
+                        ARCHIVE.topicId(),
+                        "archive",
+                        false,
+                        List.of(partition(0, 1)),
+                        Map.of("remote.storage.enable", "true")));
         return MetadataSnapshot.image(CLUSTER, version, topics, BrokerOverrides.NONE, entries);
     }
 
@@ -110,11 +123,13 @@ final class SampleBackup {
     }
 
     String ordersChunk(long offset) throws IOException {
-        return bucket.keys().extent(ORDERS, Objects.requireNonNull(new ExtentTree(bucket, ORDERS).chunkAt(orders, offset)));
+        return bucket.keys()
+                .extent(ORDERS, Objects.requireNonNull(new ExtentTree(bucket, ORDERS).chunkAt(orders, offset)));
     }
 
     String section(Manifest manifest, String name) {
-        return bucket.keys().section(name, Objects.requireNonNull(manifest.sections().get(name)));
+        return bucket.keys()
+                .section(name, Objects.requireNonNull(manifest.sections().get(name)));
     }
 
     /** The options for node 1. */

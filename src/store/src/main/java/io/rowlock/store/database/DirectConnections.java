@@ -36,7 +36,11 @@ public final class DirectConnections {
     public static AgroalDataSource withTimeout(AgroalDataSource pool, Duration limit) throws SQLException {
         return derive(
                 pool,
-                Map.of("socketTimeout", Long.toString(limit.plus(TEMPORARY_TIMEOUT).toSeconds()), "queryTimeout", "0"),
+                Map.of(
+                        "socketTimeout",
+                        Long.toString(limit.plus(TEMPORARY_TIMEOUT).toSeconds()),
+                        "queryTimeout",
+                        "0"),
                 factoryOf(pool).initialSql() + "; SET statement_timeout = " + limit.toMillis());
     }
 

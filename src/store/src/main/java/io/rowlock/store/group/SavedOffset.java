@@ -5,8 +5,7 @@ import java.util.UUID;
 /**
  * A group's progress in one partition, as a backup has it. The strings are in their stored form.
  */
-public record SavedOffset(
-        Kind kind, String groupId, UUID topicId, int partition, long offset, String metadata) {
+public record SavedOffset(Kind kind, String groupId, UUID topicId, int partition, long offset, String metadata) {
 
     /** The names are part of the backup's format. */
     public enum Kind {

@@ -71,7 +71,9 @@ public final class SavedOffsetRows {
         sql.update(
                 WRITE,
                 Sql.column("text", offsets, each -> each.kind().name()),
-                Sql.shorts(offsets, each -> CoordinatorSlots.of(StoredText.decodeGroupId(each.groupId()), CoordinatorSlots.COUNT)),
+                Sql.shorts(
+                        offsets,
+                        each -> CoordinatorSlots.of(StoredText.decodeGroupId(each.groupId()), CoordinatorSlots.COUNT)),
                 Sql.column("text", offsets, SavedOffset::groupId),
                 Sql.column("uuid", offsets, SavedOffset::topicId),
                 Sql.ints(offsets, SavedOffset::partition),

@@ -28,11 +28,14 @@ public final class ClusterRestore {
 
     /** Null unless a restore has begun in this database. Works on every schema version, and without a schema. */
     public static @Nullable RestoreOrigin origin(Connection connection) throws SQLException {
-        List<RestoreOrigin> found = Sql.on(connection, sql -> sql.listUnprepared(HAS_ENTRIES, row -> true).isEmpty()
-                ? List.of()
-                : sql.listUnprepared(
-                        "SELECT value FROM rowlock.entry WHERE kind = '" + RestoreOrigin.STORED.name() + "'",
-                        row -> RestoreOrigin.decode(List.of((String[]) row.getArray(1).getArray()))));
+        List<RestoreOrigin> found = Sql.on(
+                connection,
+                sql -> sql.listUnprepared(HAS_ENTRIES, row -> true).isEmpty()
+                        ? List.of()
+                        : sql.listUnprepared(
+                                "SELECT value FROM rowlock.entry WHERE kind = '" + RestoreOrigin.STORED.name() + "'",
+                                row -> RestoreOrigin.decode(
+                                        List.of((String[]) row.getArray(1).getArray()))));
         return found.isEmpty() ? null : found.get(0);
     }
 
@@ -42,7 +45,9 @@ public final class ClusterRestore {
         return database.clusterId() == null
                 || (database.topics() == 0
                         && !database.rebuilding()
-                        && Sql.on(connection, sql -> sql.exists("SELECT 1 FROM rowlock.cluster WHERE last_broker_epoch = 0")));
+                        && Sql.on(
+                                connection,
+                                sql -> sql.exists("SELECT 1 FROM rowlock.cluster WHERE last_broker_epoch = 0")));
     }
 
     /** Gives the cluster a new id, and returns it. To be called {@linkplain ClusterRebuild#underLock under the lock}. */

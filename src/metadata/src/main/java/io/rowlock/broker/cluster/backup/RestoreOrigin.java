@@ -23,10 +23,13 @@ public record RestoreOrigin(String clusterId, ManifestId manifest, boolean finis
 
     public static RestoreOrigin decode(List<String> value) {
         return new RestoreOrigin(
-                value.get(0), Objects.requireNonNull(ManifestId.parse(value.get(1))), Boolean.parseBoolean(value.get(2)));
+                value.get(0),
+                Objects.requireNonNull(ManifestId.parse(value.get(1))),
+                Boolean.parseBoolean(value.get(2)));
     }
 
     public void storeIn(EntryEditor entries) {
-        entries.update(STORED, Map.of(KEY, List.of(clusterId, manifest.toString(), Boolean.toString(finished))), Set.of());
+        entries.update(
+                STORED, Map.of(KEY, List.of(clusterId, manifest.toString(), Boolean.toString(finished))), Set.of());
     }
 }

@@ -32,33 +32,45 @@ class BucketRestoreRulesTest {
     private final InMemoryRows rows = new InMemoryRows("new", new UUID(1, 1));
 
     private MetadataImage restore(MetadataEntries entries, long nextProducerId) {
-        MetadataImage backup = MetadataImage.EMPTY.apply(
-                new MetadataDelta(0, true, "original", List.of(), List.of(), Set.of(), Map.of(), BrokerOverrides.NONE, entries));
+        MetadataImage backup = MetadataImage.EMPTY.apply(new MetadataDelta(
+                0, true, "original", List.of(), List.of(), Set.of(), Map.of(), BrokerOverrides.NONE, entries));
         MetadataTransaction tx = new MetadataTransaction(new InMemoryReader(rows, 0));
         BucketRestoreRules.finish(tx, backup, nextProducerId, new BackupState(MANIFEST, 0, 900, 5, "memory:", ""));
         tx.writeTo(new InMemoryWriter(rows, 0, () -> new UUID(2, 2)));
-        return MetadataImage.EMPTY.apply(
-                new MetadataDelta(1, true, "new", List.of(), List.of(), Set.of(), Map.of(), BrokerOverrides.NONE, rows.entries));
+        return MetadataImage.EMPTY.apply(new MetadataDelta(
+                1, true, "new", List.of(), List.of(), Set.of(), Map.of(), BrokerOverrides.NONE, rows.entries));
     }
 
     @Test
     void keepsTheRightsButNothingAboutTheOriginalsNodes() {
         Map<List<String>, List<String>> row = Map.of(List.of("1"), List.of("AAAA"));
         MetadataEntries entries = MetadataEntries.of(Map.of(
-                "acl", row, "cluster-secret", row, "node-features", row, "authenticating-node", row, "link-epoch", row));
+                "acl",
+                row,
+                "cluster-secret",
+                row,
+                "node-features",
+                row,
+                "authenticating-node",
+                row,
+                "link-epoch",
+                row));
 
         MetadataImage image = restore(new RestoredRights(9, 1, 1, 1, true, "").addTo(entries), 0);
 
-        assertThat(image.entries().kinds()).containsExactly("acl", "backup", "feature", "producer-id-floor", "restored-from");
+        assertThat(image.entries().kinds())
+                .containsExactly("acl", "backup", "feature", "producer-id-floor", "restored-from");
         assertThat(image.entries().rows("acl")).isEqualTo(row);
-        assertThat(FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE)).isTrue();
+        assertThat(FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE))
+                .isTrue();
         assertThat(image.entries().get(RestoreOrigin.STORED)).contains(new RestoreOrigin("original", MANIFEST, true));
     }
 
     @Test
     void pausesOnlyTheRunningLinks() {
         MetadataEntries entries = MetadataEntries.of(Map.of(
-                "link", Map.of(List.of("a"), List.of("running", "source"), List.of("b"), List.of("failed-over", "source"))));
+                "link",
+                Map.of(List.of("a"), List.of("running", "source"), List.of("b"), List.of("failed-over", "source"))));
 
         assertThat(LinkDefinition.in(restore(entries, 0)).values())
                 .extracting(LinkDefinition::mode)
@@ -69,7 +81,9 @@ class BucketRestoreRulesTest {
     @ParameterizedTest
     @CsvSource({"5000, 10", "10, 5000"})
     void retiresAllProducerIdsAndPublishesTheManifestInTheNewTimeline(long nextProducerId, String floor) {
-        MetadataImage image = restore(MetadataEntries.of(Map.of("producer-id-floor", Map.of(List.of("latest"), List.of(floor)))), nextProducerId);
+        MetadataImage image = restore(
+                MetadataEntries.of(Map.of("producer-id-floor", Map.of(List.of("latest"), List.of(floor)))),
+                nextProducerId);
 
         long expected = 5_000 + RollbackCheck.PRODUCER_IDS_MARGIN;
         assertThat(ProducerIdFloor.of(image)).isEqualTo(expected);
