@@ -87,6 +87,11 @@ class StartAndCloseTest {
                         EmbeddedBroker.builder().setting("num.partition", "3").start())
                 .isInstanceOf(EmbeddedBrokerException.class)
                 .hasMessageContaining("num.partitions");
+        assertThatThrownBy(() -> EmbeddedBroker.builder()
+                        .setting("remote.log.storage.system.enable", "true")
+                        .start())
+                .isInstanceOf(EmbeddedBrokerException.class)
+                .hasMessageContaining("has no bucket");
         assertThatThrownBy(() -> EmbeddedBroker.builder().topic("no topic", 1).start())
                 .isInstanceOf(EmbeddedBrokerException.class)
                 .hasMessageContaining("INVALID_TOPIC_EXCEPTION");
