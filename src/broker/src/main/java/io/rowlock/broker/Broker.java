@@ -1,10 +1,10 @@
 package io.rowlock.broker;
 
-import io.rowlock.broker.assembly.BackupAssembly;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.assembly.ApiRegistry;
+import io.rowlock.broker.assembly.BackupAssembly;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerContext;
 import io.rowlock.broker.assembly.BrokerLease;
@@ -88,7 +88,7 @@ public final class Broker {
     private final CoordinatorAssembly coordinators;
     private final OutboxAssembly outbox;
     private final LinkAssembly links;
- private final BackupAssembly backup;
+    private final BackupAssembly backup;
     private final GatewayAssembly gateway;
     private final ReplicationAssembly replication;
     private final List<FeatureAssembly> features;
@@ -141,7 +141,7 @@ public final class Broker {
         BrokerSettings settings = config.settings();
         this.liveSettings = new DynamicBrokerSettings(settings, config.nodeId(), this::settingsChanged);
         this.backup = new BackupAssembly(config.backup(), ports, directory, metadata::image);
- this.partitionServices = new PartitionServices(
+        this.partitionServices = new PartitionServices(
                 config,
                 ports,
                 stores,
@@ -149,7 +149,8 @@ public final class Broker {
                 threads,
                 directory,
                 liveSettings,
-                () -> metadata.image().nodes().size(), backup.remoteLogs());
+                () -> metadata.image().nodes().size(),
+                backup.remoteLogs());
         Authorizer authorizer = new Authorizer(
                 metadata::image,
                 new Authorizer.Settings(settings.superUsers(), settings.allowEveryoneIfNoAclFound()),
@@ -178,7 +179,7 @@ public final class Broker {
         this.outbox = new OutboxAssembly(context, autoCreation);
         this.links = new LinkAssembly(context, coordinators);
         backup.servePeers(context);
- this.gateway = new GatewayAssembly(context, security);
+        this.gateway = new GatewayAssembly(context, security);
         this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
         this.features = List.of(
                 new RecordAssembly(context, coordinators, fetchSessionBytesMax),
@@ -188,7 +189,10 @@ public final class Broker {
                 new GroupAssembly(context, coordinators, topics),
                 new ShareAssembly(context, coordinators, autoCreation),
                 security,
-                outbox, links, backup, gateway,
+                outbox,
+                links,
+                backup,
+                gateway,
                 replication);
         this.stats = new NodeStats(
                 config.nodeId(),
@@ -221,7 +225,7 @@ public final class Broker {
         metadata.addListener(liveSettings::apply);
         metadata.addListener(RestoreLock::log);
         partitionServices.start(metadata);
- backup.start(context);
+        backup.start(context);
     }
 
     /** Returns a network whose connections are authenticated with the cluster secret, as peer listeners require. */
@@ -388,7 +392,7 @@ public final class Broker {
             tasks.stop();
         }
         links.stop();
- backup.stop();
+        backup.stop();
         coordinators.close();
         context.peers().close();
         replication.stop();

@@ -122,7 +122,11 @@ class ArchitectureTest {
             .layer("wire")
             .definedBy("io.rowlock.broker.wire..", "io.rowlock.broker.gateway..")
             .layer("api")
-            .definedBy("io.rowlock.broker.api..", "io.rowlock.broker.outbox..", "io.rowlock.broker.link..", "io.rowlock.broker.backup..")
+            .definedBy(
+                    "io.rowlock.broker.api..",
+                    "io.rowlock.broker.outbox..",
+                    "io.rowlock.broker.link..",
+                    "io.rowlock.broker.backup..")
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",

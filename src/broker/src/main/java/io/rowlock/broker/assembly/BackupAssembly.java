@@ -1,35 +1,37 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.backup.control.BackupCoordinator;
+import io.rowlock.broker.backup.control.ClusterAccess;
+import io.rowlock.broker.backup.download.BucketLogs;
+import io.rowlock.broker.backup.spi.BackupConfig;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.backup.upload.Uploader;
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.partition.remote.RemoteLogs;
+import io.rowlock.log.directory.LogDirectory;
+import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.BackupPartitionsRequest;
 import io.rowlock.protocol.message.BackupPartitionsResponse;
-import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.metrics.BrokerMetrics;
-import io.rowlock.broker.backup.state.BucketContext;
-import io.rowlock.broker.backup.download.BucketLogs;
-import io.rowlock.broker.backup.control.ClusterAccess;
-import java.util.concurrent.CompletableFuture;
-import io.rowlock.log.directory.LogDirectory;
-import io.rowlock.broker.backup.state.ManifestCache;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.metrics.MetricSink;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.rowlock.broker.partition.remote.RemoteLogs;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import io.rowlock.broker.backup.upload.Uploader;
+import org.jspecify.annotations.Nullable;
 
 /** The backup in a bucket, and the reads of evicted records. It is created before the partitions, which depend on it. */
 public final class BackupAssembly implements FeatureAssembly {
 
-    private record Parts(BucketContext bucket, ManifestCache manifests, Uploader uploader, BucketLogs logs, long startedAtMillis) {}
+    private record Parts(
+            BucketContext bucket, ManifestCache manifests, Uploader uploader, BucketLogs logs, long startedAtMillis) {}
 
     private final @Nullable Parts parts;
 
     /** @param config null if the node has no bucket */
-    public BackupAssembly(@Nullable BackupConfig config, BrokerPorts ports, LogDirectory directory, Supplier<MetadataImage> image) {
+    public BackupAssembly(
+            @Nullable BackupConfig config, BrokerPorts ports, LogDirectory directory, Supplier<MetadataImage> image) {
         if (config == null) {
             this.parts = null;
             return;
@@ -37,7 +39,12 @@ public final class BackupAssembly implements FeatureAssembly {
         BucketContext bucket = new BucketContext(config, image, ports.clock(), ports.scheduler(), ports.random());
         ManifestCache manifests = new ManifestCache(bucket, directory.disk(), directory.root());
         Uploader uploader = new Uploader(bucket, manifests);
-        this.parts = new Parts(bucket, manifests, uploader, new BucketLogs(bucket, manifests, uploader::isRewriting, directory.environment(), directory.root()), ports.clock().wallMillis());
+        this.parts = new Parts(
+                bucket,
+                manifests,
+                uploader,
+                new BucketLogs(bucket, manifests, uploader::isRewriting, directory.environment(), directory.root()),
+                ports.clock().wallMillis());
     }
 
     public RemoteLogs remoteLogs() {
@@ -46,9 +53,17 @@ public final class BackupAssembly implements FeatureAssembly {
 
     /** Call it before the peer listener is created. */
     public void servePeers(BrokerContext node) {
-        node.peers().serve(ApiKey.BACKUP_PARTITIONS, (BackupPartitionsRequest request) -> parts == null
-                ? CompletableFuture.completedFuture(new BackupPartitionsResponse().setProblem("it has no rowlock.object-storage.url"))
-                : CompletableFuture.supplyAsync(() -> Objects.requireNonNull(parts).uploader().offer(node.partitions(), request), node.threads().readers()));
+        node.peers()
+                .serve(
+                        ApiKey.BACKUP_PARTITIONS,
+                        (BackupPartitionsRequest request) -> parts == null
+                                ? CompletableFuture.completedFuture(new BackupPartitionsResponse()
+                                        .setProblem("it has no rowlock.object-storage.url"))
+                                : CompletableFuture.supplyAsync(
+                                        () -> Objects.requireNonNull(parts)
+                                                .uploader()
+                                                .offer(node.partitions(), request),
+                                        node.threads().readers()));
     }
 
     @Override
@@ -62,7 +77,12 @@ public final class BackupAssembly implements FeatureAssembly {
             node.metadata().addListener((previous, next, delta) -> manifests.refresh());
             parts.logs().start();
             parts.uploader().start(node.partitions());
-            new BackupCoordinator(parts.bucket(), manifests, new ClusterAccess(node.id(), node.stores().metadata(), node.peers(), node::catchUp, node::applied)).start();
+            new BackupCoordinator(
+                            parts.bucket(),
+                            manifests,
+                            new ClusterAccess(
+                                    node.id(), node.stores().metadata(), node.peers(), node::catchUp, node::applied))
+                    .start();
         }
     }
 
@@ -71,7 +91,8 @@ public final class BackupAssembly implements FeatureAssembly {
         if (parts != null) {
             long recoverableAt = BackupState.in(parts.bucket().image()).recoverableAtMillis();
             long since = recoverableAt < 0 ? parts.startedAtMillis() : recoverableAt;
-            sink.value(BrokerMetrics.BACKUP_AGE, Math.max(0, parts.bucket().clock().wallMillis() - since) / 1e3);
+            sink.value(
+                    BrokerMetrics.BACKUP_AGE, Math.max(0, parts.bucket().clock().wallMillis() - since) / 1e3);
             parts.bucket().store().read(sink);
         }
     }

@@ -1,12 +1,12 @@
 package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.backup.spi.BackupConfig;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.log.journal.JournalConfig;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The static configuration of a broker.
@@ -26,10 +26,18 @@ public record BrokerConfig(
         BrokerSettings settings,
         int eventLoops,
         List<InitialUser> users,
-        JournalConfig journal, @Nullable BackupConfig backup) {
+        JournalConfig journal,
+        @Nullable BackupConfig backup) {
 
     /** Without a bucket. */
-    public BrokerConfig(int nodeId, Durability durability, long diskReserveBytes, BrokerSettings settings, int eventLoops, List<InitialUser> users, JournalConfig journal) {
+    public BrokerConfig(
+            int nodeId,
+            Durability durability,
+            long diskReserveBytes,
+            BrokerSettings settings,
+            int eventLoops,
+            List<InitialUser> users,
+            JournalConfig journal) {
         this(nodeId, durability, diskReserveBytes, settings, eventLoops, users, journal, null);
     }
 
@@ -40,10 +48,19 @@ public record BrokerConfig(
     }
 
     public BrokerConfig withJournal(JournalConfig other) {
-        return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, other, backup); }
+        return new BrokerConfig(nodeId, durability, diskReserveBytes, settings, eventLoops, users, other, backup);
+    }
 
     public BrokerConfig withBackup(@Nullable BackupConfig other) {
-        return new BrokerConfig(nodeId, durability, diskReserveBytes, other == null ? settings : settings.withBucket(), eventLoops, users, journal, other);
+        return new BrokerConfig(
+                nodeId,
+                durability,
+                diskReserveBytes,
+                other == null ? settings : settings.withBucket(),
+                eventLoops,
+                users,
+                journal,
+                other);
     }
 
     /** The size of the pool that opens, closes and deletes logs. */

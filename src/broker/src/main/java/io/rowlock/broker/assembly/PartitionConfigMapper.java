@@ -1,12 +1,12 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.partition.remote.RemoteConfig;
-import io.rowlock.broker.config.TieringSettings;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.TieringSettings;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
@@ -47,19 +47,24 @@ final class PartitionConfigMapper {
                 logConfig(settings, LinkedTopic.isLinked(topic.configs())),
                 compaction(settings),
                 LinkedTopic.of(topic.configs()),
-                LinkedTopic.isSealed(topic.configs()), remote(settings, LinkedTopic.isLinked(topic.configs())));
+                LinkedTopic.isSealed(topic.configs()),
+                remote(settings, LinkedTopic.isLinked(topic.configs())));
     }
 
     /** A linked topic is tiered only after its promotion, because its log start follows the source's. */
     private static RemoteConfig remote(TopicSettings settings, boolean linked) {
         TieringSettings tiering = settings.tiering();
-        return new RemoteConfig(tiering.enabled() && !linked, tiering.copyDisabled(),
-                new RetentionConfig(true, tiering.localRetentionMs(), tiering.localRetentionBytes(), settings.fileDeleteDelayMs()));
+        return new RemoteConfig(
+                tiering.enabled() && !linked,
+                tiering.copyDisabled(),
+                new RetentionConfig(
+                        true, tiering.localRetentionMs(), tiering.localRetentionBytes(), settings.fileDeleteDelayMs()));
     }
 
     /** Null also for a tiered topic whose policy comes from a changed default. */
     private static @Nullable CompactionConfig compaction(TopicSettings settings) {
-        return settings.cleanupCompact() && !settings.tiering().enabled() ? new CompactionConfig(
+        return settings.cleanupCompact() && !settings.tiering().enabled()
+                ? new CompactionConfig(
                         settings.minCleanableDirtyRatio(),
                         settings.minCompactionLagMs(),
                         settings.maxCompactionLagMs(),

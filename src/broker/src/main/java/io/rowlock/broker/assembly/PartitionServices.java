@@ -1,6 +1,5 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -22,6 +21,7 @@ import io.rowlock.broker.partition.maintenance.IsrShrinkTask;
 import io.rowlock.broker.partition.maintenance.ProducerExpiryTask;
 import io.rowlock.broker.partition.maintenance.RetentionTask;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
 import io.rowlock.broker.partition.reporting.ProgressReporter;
 import io.rowlock.broker.partition.reporting.RecoveryReporter;
@@ -72,7 +72,8 @@ public final class PartitionServices {
             BrokerThreads threads,
             LogDirectory directory,
             DynamicBrokerSettings liveSettings,
-            IntSupplier clusterSize, RemoteLogs remote) {
+            IntSupplier clusterSize,
+            RemoteLogs remote) {
         this.settings = config.settings();
         this.directory = directory;
         MetadataStore store = stores.metadata();
@@ -107,7 +108,8 @@ public final class PartitionServices {
                         config.nodeId(), lease.brokerEpoch(), stores.leadership(), clock, scheduler),
                 logStarts,
                 metrics,
-                new UnsyncedAckGate(directory, config.durability(), threads.disk()), remote);
+                new UnsyncedAckGate(directory, config.durability(), threads.disk()),
+                remote);
         this.partitions = new ReplicaManager(environment, owners, logs, configMapper::partitionSettings);
         this.checkpointer = new Checkpointer(partitions, logs, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
         this.producerExpiry = new ProducerExpiryTask(partitions, scheduler);

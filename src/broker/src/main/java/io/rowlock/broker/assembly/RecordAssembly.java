@@ -1,9 +1,5 @@
 package io.rowlock.broker.assembly;
 
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.cluster.backup.DeletedRecords;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.ports.async.Stages;
 import io.rowlock.broker.api.DisconnectWhenIsolated;
 import io.rowlock.broker.api.LeaderHints;
 import io.rowlock.broker.api.OffsetForLeaderEpochHandler;
@@ -16,11 +12,15 @@ import io.rowlock.broker.api.offsets.ListOffsetsHandler;
 import io.rowlock.broker.api.produce.BatchValidationPool;
 import io.rowlock.broker.api.produce.ProduceHandler;
 import io.rowlock.broker.api.produce.ReplicationCheck;
+import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.transaction.TransactionService;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Produce, Fetch and the other APIs on the records of a partition. */
@@ -84,8 +84,9 @@ public final class RecordAssembly implements FeatureAssembly {
 
     private CompletionStage<Void> deleteInBucket(PartitionId id, DeletedRecords deleted) {
         return Stages.call(() -> node.stores().metadata().updateEntries(entries -> {
-            deleted.storeIn(entries, id);
-            return true;
-        })).thenCompose(committed -> node.applied(committed.version()));
+                    deleted.storeIn(entries, id);
+                    return true;
+                }))
+                .thenCompose(committed -> node.applied(committed.version()));
     }
 }

@@ -2,7 +2,6 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.CompletableFuture;
 import io.rowlock.broker.api.TestContext;
 import io.rowlock.broker.api.offsets.DeleteRecordsHandler;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -21,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +58,12 @@ class DeleteRecordsTest {
         DeleteRecordsRequest request = new DeleteRecordsRequest()
                 .setTimeoutMs(timeoutMs)
                 .setTopics(List.of(new DeleteRecordsTopic().setName(topic).setPartitions(partitions)));
-        return context.start(new DeleteRecordsHandler(node.partitions(), node.logStarts(), (id, deleted) -> CompletableFuture.failedFuture(new AssertionError("no topic is tiered"))), request);
+        return context.start(
+                new DeleteRecordsHandler(
+                        node.partitions(),
+                        node.logStarts(),
+                        (id, deleted) -> CompletableFuture.failedFuture(new AssertionError("no topic is tiered"))),
+                request);
     }
 
     private DeleteRecordsPartitionResult delete(String topic, long... offsets) {

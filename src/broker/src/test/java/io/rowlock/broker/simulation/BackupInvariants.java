@@ -1,29 +1,29 @@
 package io.rowlock.broker.simulation;
 
-import java.util.stream.LongStream;
-import java.util.ArrayList;
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.format.ExtentTree;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.ObjectId;
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.backup.format.Bucket;
-import java.nio.ByteBuffer;
-import io.rowlock.broker.backup.format.ExtentTree;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.backup.format.ObjectId;
-import java.util.Objects;
-import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /**
  * Checks invariant 14. Every manifest is one committed history of each partition, and has the records that precede its offsets. Whatever
@@ -59,7 +59,7 @@ final class BackupInvariants implements Invariant {
     private final Map<Partition, List<Long>> observed = new HashMap<>();
     private final TreeMap<ManifestId, Manifest> published = new TreeMap<>();
     private long fullCheckAtMillis;
- private List<Long> checked = List.of();
+    private List<Long> checked = List.of();
 
     BackupInvariants(SimCluster cluster, SimBucket bucket, boolean tiered) {
         this.cluster = cluster;
@@ -100,7 +100,9 @@ final class BackupInvariants implements Invariant {
                 }
             }
         }
-        List<Long> state = LongStream.concat(LongStream.of(evicted), LongStream.of(bucket.requests.size())).boxed().toList();
+        List<Long> state = LongStream.concat(LongStream.of(evicted), LongStream.of(bucket.requests.size()))
+                .boxed()
+                .toList();
         try {
             if (!state.equals(checked)) {
                 checked = state;
@@ -134,22 +136,30 @@ final class BackupInvariants implements Invariant {
         Bucket objects = bucket.of(image.clusterId());
         ManifestId named = BackupState.in(image).manifest();
         // A restored store may name a manifest that has expired.
- if (named.number() > 0 && !published.containsKey(named) && (published.isEmpty() || named.number() >= published.lastKey().number())) {
+        if (named.number() > 0
+                && !published.containsKey(named)
+                && (published.isEmpty() || named.number() >= published.lastKey().number())) {
             published.put(named, objects.readManifest(named));
             checkContent(objects, Objects.requireNonNull(published.get(named)));
             cluster.world.events.count("manifests");
         }
-        List<ManifestId> stored = objects.manifests(published.isEmpty() ? 0 : published.lastKey().number());
+        List<ManifestId> stored =
+                objects.manifests(published.isEmpty() ? 0 : published.lastKey().number());
         for (ManifestId id : stored) {
             if (id.number() == stored.get(stored.size() - 1).number()) {
-                checkEvictions(published.containsKey(id) ? Objects.requireNonNull(published.get(id)) : objects.readManifest(id), evicted);
+                checkEvictions(
+                        published.containsKey(id)
+                                ? Objects.requireNonNull(published.get(id))
+                                : objects.readManifest(id),
+                        evicted);
             }
         }
         if (cluster.world.nowMillis() >= fullCheckAtMillis) {
             fullCheckAtMillis = cluster.world.nowMillis() + FULL_CHECK_MILLIS;
             long retainedFrom = cluster.world.clock.wallMillis() - SimBucket.RETENTION.toMillis();
             for (Manifest manifest : published.values()) {
-                if (manifest.id().startedAtMillis() > retainedFrom + 100 || manifest.id().equals(published.lastKey())) {
+                if (manifest.id().startedAtMillis() > retainedFrom + 100
+                        || manifest.id().equals(published.lastKey())) {
                     checkContent(objects, objects.readManifest(manifest.id()));
                 }
             }
@@ -159,20 +169,26 @@ final class BackupInvariants implements Invariant {
     private void checkEvictions(Manifest manifest, long[] evicted) {
         for (int index = 0; index < committed.length; index++) {
             PartitionIndex listed = manifest.listing(id(index)).index();
-            if (!cluster.wasGivenUp(index) && (listed.start() > 0 || listed.recordsEnd() < evicted[index] || (evicted[index] > 0 && !tiered))) {
-                throw violation("partition " + index + " is evicted up to " + evicted[index] + ", but manifest " + manifest.id() + " has " + listed);
+            if (!cluster.wasGivenUp(index)
+                    && (listed.start() > 0
+                            || listed.recordsEnd() < evicted[index]
+                            || (evicted[index] > 0 && !tiered))) {
+                throw violation("partition " + index + " is evicted up to " + evicted[index] + ", but manifest "
+                        + manifest.id() + " has " + listed);
             }
         }
     }
 
     private void checkContent(Bucket objects, Manifest manifest) throws IOException {
         ObjectId section = manifest.sections().get(OFFSETS);
-        ByteBuffer offsets = ByteBuffer.wrap(section == null ? new byte[committed.length * Long.BYTES] : objects.readSection(OFFSETS, section));
+        ByteBuffer offsets = ByteBuffer.wrap(
+                section == null ? new byte[committed.length * Long.BYTES] : objects.readSection(OFFSETS, section));
         for (int index = 0; index < committed.length; index++) {
             PartitionIndex listed = manifest.listing(id(index)).index();
             long offset = offsets.getLong();
             if (offset > listed.end() && !cluster.wasGivenUp(index)) {
-                throw violation("manifest " + manifest.id() + " has offset " + offset + " of partition " + index + ", but only the records up to " + listed.end());
+                throw violation("manifest " + manifest.id() + " has offset " + offset + " of partition " + index
+                        + ", but only the records up to " + listed.end());
             }
             checkHistory(index, listed, SimBucket.read(objects, id(index), listed));
         }
@@ -185,11 +201,14 @@ final class BackupInvariants implements Invariant {
             // A node may have died before this check saw its high watermark.
             boolean same = checksums.getOrDefault(id, batch.crc()) == batch.crc();
             boolean adjacent = before != null && before.nextOffset() == batch.baseOffset();
-            boolean follows = before == null || (adjacent
-                    ? epochsBefore.getOrDefault(id, before.partitionLeaderEpoch()) == before.partitionLeaderEpoch()
-                    : cluster.wasGivenUp(index) && before.nextOffset() < batch.baseOffset());
+            boolean follows = before == null
+                    || (adjacent
+                            ? epochsBefore.getOrDefault(id, before.partitionLeaderEpoch())
+                                    == before.partitionLeaderEpoch()
+                            : cluster.wasGivenUp(index) && before.nextOffset() < batch.baseOffset());
             if (!same || !follows || listed.epochs().epochOf(batch.lastOffset()) != batch.partitionLeaderEpoch()) {
-                throw violation("the backup of partition " + index + " is not one history: " + batch + " follows " + before + " in " + listed);
+                throw violation("the backup of partition " + index + " is not one history: " + batch + " follows "
+                        + before + " in " + listed);
             }
             before = batch;
         }
@@ -201,12 +220,14 @@ final class BackupInvariants implements Invariant {
     @Override
     public boolean hasConverged(TopicInfo topic) {
         Manifest last = published.isEmpty() ? null : published.lastEntry().getValue();
-        return last != null && topic.partitions().stream().allMatch(info -> {
-            PartitionView view = cluster.view(info.leader(), info.index());
-            return view == null
-                    ? cluster.waitsForOperator(info)
-                    : view.status() == PartitionView.Status.LEADING && last.listing(id(info.index())).index().end() >= view.lastStableOffset();
-        });
+        return last != null
+                && topic.partitions().stream().allMatch(info -> {
+                    PartitionView view = cluster.view(info.leader(), info.index());
+                    return view == null
+                            ? cluster.waitsForOperator(info)
+                            : view.status() == PartitionView.Status.LEADING
+                                    && last.listing(id(info.index())).index().end() >= view.lastStableOffset();
+                });
     }
 
     /** The objects of partitions that the last manifest does not list. */
@@ -216,7 +237,10 @@ final class BackupInvariants implements Invariant {
         keys.removeIf(key -> !key.startsWith(objects.keys().partitions()));
         for (int index = 0; index < committed.length; index++) {
             PartitionId id = id(index);
-            new ExtentTree(objects, id).forEach(published.lastEntry().getValue().listing(id).index().extents(), extent -> keys.remove(objects.keys().extent(id, extent)));
+            new ExtentTree(objects, id)
+                    .forEach(
+                            published.lastEntry().getValue().listing(id).index().extents(),
+                            extent -> keys.remove(objects.keys().extent(id, extent)));
         }
         return keys;
     }

@@ -2,48 +2,48 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.testkit.SimDisk;
-import io.rowlock.log.transaction.AbortedTransaction;
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
-import java.util.ArrayList;
-import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.backup.format.Bucket;
-import io.rowlock.protocol.BufferRecords;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkWriter;
-import java.util.concurrent.CompletableFuture;
-import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
-import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.util.HashMap;
-import java.io.IOException;
-import io.rowlock.protocol.record.InvalidRecordsException;
-import java.util.List;
-import io.rowlock.broker.backup.format.Manifest;
-import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.BufferRecords;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
+import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
-import io.rowlock.testkit.QuietLog;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.SimDisk;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
-import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 
 /** Single events in the life of a backup, in a simulated cluster without other faults. */
 class BackupScenariosTest {
@@ -77,12 +77,22 @@ class BackupScenariosTest {
         bucket.requests.clear();
         advance(20);
 
-        assertThat(bucket.requests).isNotEmpty().noneMatch(key -> key.contains(cluster.topic.id().toString()));
+        assertThat(bucket.requests)
+                .isNotEmpty()
+                .noneMatch(key -> key.contains(cluster.topic.id().toString()));
     }
 
     @Test
     void aDeletedKeyStaysDeletedAlthoughTheBucketWasDown() throws IOException {
-        start(Map.of("cleanup.policy", "compact", "segment.ms", "500", "delete.retention.ms", "500", "min.cleanable.dirty.ratio", "0.01"));
+        start(Map.of(
+                "cleanup.policy",
+                "compact",
+                "segment.ms",
+                "500",
+                "delete.retention.ms",
+                "500",
+                "min.cleanable.dirty.ratio",
+                "0.01"));
         produce("deleted", "value");
         advance(3);
         setBucketDown(true);
@@ -94,7 +104,10 @@ class BackupScenariosTest {
         overwrite(30);
 
         assertThat(keys(local())).noneMatch(record -> record.startsWith("deleted"));
-        assertThat(keys(backup())).noneMatch(record -> record.startsWith("deleted")).hasSizeLessThan(15).endsWith("other=29");
+        assertThat(keys(backup()))
+                .noneMatch(record -> record.startsWith("deleted"))
+                .hasSizeLessThan(15)
+                .endsWith("other=29");
     }
 
     @Test
@@ -121,16 +134,30 @@ class BackupScenariosTest {
         Bucket objects = bucket.of(image.clusterId());
         ChunkWriter chunk = new ChunkWriter(PartitionIndex.EMPTY, world.clock.wallMillis());
         for (long producer : List.of(7L, 8L)) {
-            RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE).baseOffset(chunk.end()).leaderEpoch(0).producer(producer, (short) 0, 0).transactional();
-            chunk.add(ByteBufUtil.getBytes(batch.add(world.clock.wallMillis(), null, new byte[1]).build()), List.of(new AbortedTransaction(8, 1, 3, 4)));
+            RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE)
+                    .baseOffset(chunk.end())
+                    .leaderEpoch(0)
+                    .producer(producer, (short) 0, 0)
+                    .transactional();
+            chunk.add(
+                    ByteBufUtil.getBytes(batch.add(world.clock.wallMillis(), null, new byte[1])
+                            .build()),
+                    List.of(new AbortedTransaction(8, 1, 3, 4)));
         }
         ManifestId id = new ManifestId(BackupState.in(image).manifest().number() + 2, world.clock.wallMillis(), 1);
-        objects.write(new Manifest(image.clusterId(), id, 0, Map.of(), Map.of(first, new Manifest.Listing(chunk.upload(objects, first, id.number(), 1), 0))));
+        objects.write(new Manifest(
+                image.clusterId(),
+                id,
+                0,
+                Map.of(),
+                Map.of(first, new Manifest.Listing(chunk.upload(objects, first, id.number(), 1), 0))));
         store(new BackupState(id, 0, 0, 0, "", ""));
 
         loseAllDisks();
 
-        assertThat(local().subList(2, 4)).map(marker -> marker.producerId() + ":" + Records.isCommit(marker)).containsExactly("7:true", "8:false");
+        assertThat(local().subList(2, 4))
+                .map(marker -> marker.producerId() + ":" + Records.isCommit(marker))
+                .containsExactly("7:true", "8:false");
         assertThat(leader().lastStableOffset()).isEqualTo(4);
     }
 
@@ -167,7 +194,8 @@ class BackupScenariosTest {
             world.scheduler.advance(Duration.ofMillis(50));
         }
         cluster.nodes.forEach(SimNode::kill);
-        assertThat(bucket.objects.keys()).anyMatch(key -> key.endsWith(old.manifest().toString()));
+        assertThat(bucket.objects.keys())
+                .anyMatch(key -> key.endsWith(old.manifest().toString()));
         store(old);
 
         cluster.nodes.forEach(SimNode::start);
@@ -274,14 +302,22 @@ class BackupScenariosTest {
     }
 
     private void configure(Map<String, String> configs) {
-        world.store.alterConfigs(List.of(new ConfigChange(new ConfigResource.Topic(cluster.topic.name()), (current, overrides) -> new ConfigChange.Decision.Replace(configs)))).toCompletableFuture().join();
+        world.store
+                .alterConfigs(List.of(new ConfigChange(
+                        new ConfigResource.Topic(cluster.topic.name()),
+                        (current, overrides) -> new ConfigChange.Decision.Replace(configs))))
+                .toCompletableFuture()
+                .join();
     }
 
     private void store(BackupState state) {
-        world.store.updateEntries(entries -> {
-            state.storeIn(entries);
-            return true;
-        }).toCompletableFuture().join();
+        world.store
+                .updateEntries(entries -> {
+                    state.storeIn(entries);
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
     }
 
     private void loseAllDisks() {
@@ -309,7 +345,8 @@ class BackupScenariosTest {
     }
 
     private PartitionView leader() {
-        return Objects.requireNonNull(cluster.view(cluster.topicInfo().partitions().get(0).leader(), 0));
+        return Objects.requireNonNull(
+                cluster.view(cluster.topicInfo().partitions().get(0).leader(), 0));
     }
 
     private List<RecordBatch> local() {
@@ -319,7 +356,12 @@ class BackupScenariosTest {
     private List<RecordBatch> backup() throws IOException {
         MetadataImage image = cluster.image();
         Bucket objects = bucket.of(image.clusterId());
-        return SimBucket.read(objects, first, objects.readManifest(BackupState.in(image).manifest()).listing(first).index());
+        return SimBucket.read(
+                objects,
+                first,
+                objects.readManifest(BackupState.in(image).manifest())
+                        .listing(first)
+                        .index());
     }
 
     private static List<String> keys(List<RecordBatch> batches) {
@@ -346,14 +388,27 @@ class BackupScenariosTest {
 
     private ProduceResponse.PartitionProduceResponse send(String key, @Nullable String value) {
         ByteBuf batch = new RecordBatchBuilder(CompressionType.NONE)
-                .add(world.clock.wallMillis(), key.getBytes(StandardCharsets.UTF_8), value == null ? null : value.getBytes(StandardCharsets.UTF_8)).build();
-        ProduceRequest request = new ProduceRequest().setAcks((short) -1).setTimeoutMs(2_000)
-                .setTopicData(List.of(new TopicProduceData().setName(cluster.topic.name()).setPartitionData(List.of(new PartitionProduceData().setRecords(new BufferRecords(batch))))));
+                .add(
+                        world.clock.wallMillis(),
+                        key.getBytes(StandardCharsets.UTF_8),
+                        value == null ? null : value.getBytes(StandardCharsets.UTF_8))
+                .build();
+        ProduceRequest request = new ProduceRequest()
+                .setAcks((short) -1)
+                .setTimeoutMs(2_000)
+                .setTopicData(List.of(new TopicProduceData()
+                        .setName(cluster.topic.name())
+                        .setPartitionData(List.of(new PartitionProduceData().setRecords(new BufferRecords(batch))))));
         CompletableFuture<ApiMessage> response = new CompletableFuture<>();
-        new SimClient(world, "client", 3, cluster.topic).ask(cluster.topicInfo().partitions().get(0).leader(), ApiKey.PRODUCE, 9, request, response::complete);
+        new SimClient(world, "client", 3, cluster.topic)
+                .ask(cluster.topicInfo().partitions().get(0).leader(), ApiKey.PRODUCE, 9, request, response::complete);
         while (!response.isDone()) {
             world.scheduler.advance(Duration.ofMillis(20));
         }
-        return ((ProduceResponse) response.join()).responses().get(0).partitionResponses().get(0);
+        return ((ProduceResponse) response.join())
+                .responses()
+                .get(0)
+                .partitionResponses()
+                .get(0);
     }
 }

@@ -1,20 +1,20 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
 import io.rowlock.broker.cluster.backup.BackupState;
-import java.util.function.BooleanSupplier;
-import java.util.Collections;
-import io.rowlock.broker.partition.storage.Durability;
-import java.time.Duration;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link ClusterSimulation} with a bucket that has faults too. Its clients read evicted records. Afterwards all disks are lost, and the
@@ -22,8 +22,22 @@ import java.util.stream.Stream;
  */
 public final class BackupSimulation extends SeededSimulation {
 
-    static final Map<String, String> SETTINGS = Map.of("replica.lag.time.max.ms", "4000", "log.initial.task.delay.ms", "0", "log.retention.check.interval.ms", "300");
-    static final Map<String, String> TIERED = Map.of("remote.storage.enable", "true", "local.retention.ms", "200", "segment.ms", "700", "file.delete.delay.ms", "100");
+    static final Map<String, String> SETTINGS = Map.of(
+            "replica.lag.time.max.ms",
+            "4000",
+            "log.initial.task.delay.ms",
+            "0",
+            "log.retention.check.interval.ms",
+            "300");
+    static final Map<String, String> TIERED = Map.of(
+            "remote.storage.enable",
+            "true",
+            "local.retention.ms",
+            "200",
+            "segment.ms",
+            "700",
+            "file.delete.delay.ms",
+            "100");
 
     private static final int SECONDS_MAX = 60;
 
@@ -32,7 +46,9 @@ public final class BackupSimulation extends SeededSimulation {
         SimWorld world = new SimWorld(seed, List.of(Durability.values()).get(Math.floorMod(seed, 3)), SETTINGS);
         SimBucket bucket = world.addBucket();
         boolean tiered = world.chanceOf("tiered").chance(750);
-        ClusterSimulation simulation = new ClusterSimulation(world, Stream.concat(Faults.KINDS.stream(), bucket.faults().stream()).toList());
+        ClusterSimulation simulation = new ClusterSimulation(
+                world,
+                Stream.concat(Faults.KINDS.stream(), bucket.faults().stream()).toList());
         SimCluster cluster = simulation.cluster();
         BackupInvariants invariants = new BackupInvariants(cluster, bucket, tiered);
         simulation.run(tiered ? TIERED : Map.of(), invariants);
@@ -63,7 +79,8 @@ public final class BackupSimulation extends SeededSimulation {
         List<List<Long>> after = stableRecords(cluster);
         for (int index = 0; index < before.size(); index++) {
             if (Collections.indexOfSubList(after.get(index), before.get(index)) != 0) {
-                throw BackupInvariants.violation("after the loss of all disks, partition " + index + " has " + after.get(index).size() + " of " + before.get(index).size() + " batches");
+                throw BackupInvariants.violation("after the loss of all disks, partition " + index + " has "
+                        + after.get(index).size() + " of " + before.get(index).size() + " batches");
             }
         }
         cluster.world.events.count("recoveries from the bucket");
@@ -79,7 +96,10 @@ public final class BackupSimulation extends SeededSimulation {
         List<List<Long>> all = new ArrayList<>();
         for (PartitionInfo info : cluster.topicInfo().partitions()) {
             PartitionView view = Objects.requireNonNull(leader(cluster, info));
-            all.add(cluster.batches(info.index(), view.leaderLog()).stream().filter(batch -> batch.nextOffset() <= view.lastStableOffset()).map(RecordBatch::crc).toList());
+            all.add(cluster.batches(info.index(), view.leaderLog()).stream()
+                    .filter(batch -> batch.nextOffset() <= view.lastStableOffset())
+                    .map(RecordBatch::crc)
+                    .toList());
         }
         return all;
     }
@@ -87,7 +107,8 @@ public final class BackupSimulation extends SeededSimulation {
     private static void await(SimCluster cluster, BackupInvariants invariants, String what, BooleanSupplier condition) {
         for (int step = 0; !condition.getAsBoolean(); step++) {
             if (step > 5 * SECONDS_MAX) {
-                throw BackupInvariants.violation("it does not happen that " + what + ": " + BackupState.in(cluster.image()) + cluster);
+                throw BackupInvariants.violation(
+                        "it does not happen that " + what + ": " + BackupState.in(cluster.image()) + cluster);
             }
             cluster.world.scheduler.advance(Duration.ofMillis(200));
             cluster.world.requireNoFailure();

@@ -2,13 +2,13 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.QuietLog;
-import io.rowlock.testkit.tier.SafetyTier;
-import org.junit.jupiter.api.Test;
-import io.rowlock.testkit.tier.Tier;
 import io.rowlock.testkit.Mutant.Change;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.tier.Tier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,7 +27,16 @@ class BackupSimulationTest {
     @Test
     @BothTiers
     void everyRecordIsOnTheDisksOrInTheBucket() throws InterruptedException {
-        simulation.assertPasses(SEEDS, "manifests", "reads of chunks", "reads of pages", "deleted chunks", "lost responses of the bucket", "late writes to the bucket", "stalls of the bucket", "recoveries from the bucket");
+        simulation.assertPasses(
+                SEEDS,
+                "manifests",
+                "reads of chunks",
+                "reads of pages",
+                "deleted chunks",
+                "lost responses of the bucket",
+                "late writes to the bucket",
+                "stalls of the bucket",
+                "recoveries from the bucket");
     }
 
     @Test

@@ -1,10 +1,8 @@
 package io.rowlock.broker.simulation;
 
-import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.storage.LogSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

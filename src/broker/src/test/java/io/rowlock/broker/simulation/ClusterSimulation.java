@@ -1,10 +1,10 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.partition.storage.Durability;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -97,8 +97,10 @@ final class ClusterSimulation {
         Duration passed = Duration.ZERO;
         while (!isRight()) {
             if (passed.compareTo(CALM_MAX) > 0) {
-                throw new AssertionError(
-                        "not all is right " + CALM_MAX.toSeconds() + " s after the last fault, by " + checks.stream().filter(check -> !check.hasConverged(cluster.topicInfo())).toList() + ": " + cluster);
+                throw new AssertionError("not all is right " + CALM_MAX.toSeconds() + " s after the last fault, by "
+                        + checks.stream()
+                                .filter(check -> !check.hasConverged(cluster.topicInfo()))
+                                .toList() + ": " + cluster);
             }
             // A node that was stopping when the faults ended is down only now.
             cluster.nodes.forEach(SimNode::start);

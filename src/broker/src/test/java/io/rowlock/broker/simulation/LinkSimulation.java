@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -114,8 +113,6 @@ public final class LinkSimulation extends SeededSimulation {
                 invariants.check();
             }
         }
-
-        
 
         private void electUncleanly() {
             cluster.electUncleanly();

@@ -83,9 +83,10 @@ final class SimBrokerProcess {
         this.membership =
                 new Membership(store, clock, process, registration(), BrokerEpochFile.open(disk, DATA), new Watch());
         SimBucket bucket = world.bucket();
- this.broker = new Broker(
+        this.broker = new Broker(
                 new BrokerConfig(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1)
-                        .withJournal(JOURNAL).withBackup(bucket == null ? null : bucket.configOf(node.id, process)),
+                        .withJournal(JOURNAL)
+                        .withBackup(bucket == null ? null : bucket.configOf(node.id, process)),
                 new BrokerPorts(clock, process, random, new MapLogLevels()),
                 SimThreads.of(process, random.split(), node::slowness),
                 directory,

@@ -1,24 +1,24 @@
 package io.rowlock.broker.simulation;
 
-import java.util.ArrayList;
-import io.rowlock.broker.backup.spi.BackupConfig;
-import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkFooter;
-import java.time.Duration;
-import java.util.concurrent.Executor;
 import io.rowlock.broker.backup.format.ExtentTree;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import io.rowlock.testkit.MemoryObjectStore;
-import io.rowlock.ports.objects.ObjectStore;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.backup.spi.BackupConfig;
+import io.rowlock.broker.backup.spi.BackupSection;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.testkit.MemoryObjectStore;
 import io.rowlock.testkit.SimProcess;
 import io.rowlock.testkit.SimRandom;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
 
 /** A bucket that fails, stalls and loses responses, and whose failed writes may arrive later. */
 final class SimBucket {
@@ -49,10 +49,15 @@ final class SimBucket {
 
     List<Fault.Kind> faults() {
         return List.of(
-                new Fault.Kind("bucket down", 500, 9, (window, node) -> window.cluster.nodes.forEach(each -> fail(window, each, 1_000))),
+                new Fault.Kind(
+                        "bucket down",
+                        500,
+                        9,
+                        (window, node) -> window.cluster.nodes.forEach(each -> fail(window, each, 1_000))),
                 new Fault.Kind("node cut from the bucket", 500, 7, (window, node) -> fail(window, node, 1_000)),
                 new Fault.Kind("lossy bucket", 700, 4, (window, node) -> fail(window, node, 300)),
-                new Fault.Kind("stalled bucket", 500, 7, (window, node) -> stall(node, random.nextInt(2 * FAULT_MILLIS_MAX))));
+                new Fault.Kind(
+                        "stalled bucket", 500, 7, (window, node) -> stall(node, random.nextInt(2 * FAULT_MILLIS_MAX))));
     }
 
     void stall(SimNode node, int millis) {
@@ -76,8 +81,11 @@ final class SimBucket {
 
     BackupConfig configOf(int nodeId, SimProcess process) {
         Executor pool = task -> process.schedule(
-                Duration.ofMillis(Math.max(0, stalledUntilMillis.getOrDefault(nodeId, 0L) - world.nowMillis()) + random.nextInt(TASK_MILLIS_MAX)), task);
-        return new BackupConfig(new Connection(nodeId), INTERVAL, RETENTION, sections, SIZES, new BackupConfig.Pools(pool, pool, pool));
+                Duration.ofMillis(Math.max(0, stalledUntilMillis.getOrDefault(nodeId, 0L) - world.nowMillis())
+                        + random.nextInt(TASK_MILLIS_MAX)),
+                task);
+        return new BackupConfig(
+                new Connection(nodeId), INTERVAL, RETENTION, sections, SIZES, new BackupConfig.Pools(pool, pool, pool));
     }
 
     private final class Connection implements ObjectStore {
@@ -121,7 +129,10 @@ final class SimBucket {
             if (fails(key)) {
                 throw new IOException("the bucket has not responded");
             }
-            world.events.count(key.endsWith(".chunk") ? "reads of chunks" : key.endsWith(".page") ? "reads of pages" : "reads of manifests");
+            world.events.count(
+                    key.endsWith(".chunk")
+                            ? "reads of chunks"
+                            : key.endsWith(".page") ? "reads of pages" : "reads of manifests");
             return objects.get(key, position, length);
         }
 
@@ -135,7 +146,9 @@ final class SimBucket {
 
         @Override
         public void delete(List<String> keys) throws IOException {
-            world.events.count("deleted chunks", keys.stream().filter(key -> key.endsWith(".chunk")).count());
+            world.events.count(
+                    "deleted chunks",
+                    keys.stream().filter(key -> key.endsWith(".chunk")).count());
             change(keys.get(0), () -> objects.delete(keys));
         }
 
@@ -149,7 +162,8 @@ final class SimBucket {
     static List<RecordBatch> read(Bucket bucket, PartitionId id, PartitionIndex index) throws IOException {
         List<RecordBatch> batches = new ArrayList<>();
         new ExtentTree(bucket, id).forEach(index.extents(), extent -> {
-            for (ChunkFooter.Block block : extent.isChunk() ? bucket.readFooter(id, extent).blocks() : List.<ChunkFooter.Block>of()) {
+            for (ChunkFooter.Block block :
+                    extent.isChunk() ? bucket.readFooter(id, extent).blocks() : List.<ChunkFooter.Block>of()) {
                 Records.forEachBatch(bucket.readBlock(id, extent, block), batches::add);
             }
         });

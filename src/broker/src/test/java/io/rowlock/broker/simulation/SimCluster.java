@@ -1,14 +1,10 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.backup.format.Bucket;
-import java.io.IOException;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.protocol.record.RecordBatch;
-import java.io.UncheckedIOException;
-import java.util.HashMap;
+import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -20,7 +16,11 @@ import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -93,7 +93,9 @@ final class SimCluster {
     /** A partition's batches: those that are evicted, and then those of the log. */
     List<RecordBatch> batches(int partition, LogSnapshot log) {
         List<RecordBatch> batches = new ArrayList<>(evicted(new PartitionId(topic.id(), partition), log.startOffset()));
-        for (long from = log.startOffset(); from < log.endOffset(); from = batches.get(batches.size() - 1).nextOffset()) {
+        for (long from = log.startOffset();
+                from < log.endOffset();
+                from = batches.get(batches.size() - 1).nextOffset()) {
             Records.forEachBatch(ReplicaInvariants.read(log, from, log.endOffset()), batches::add);
         }
         return batches;
@@ -107,8 +109,12 @@ final class SimCluster {
         MetadataImage image = image();
         Bucket objects = bucket.of(image.clusterId());
         try {
-            PartitionIndex index = objects.readManifest(BackupState.in(image).manifest()).listing(id).index();
-            return SimBucket.read(objects, id, index).stream().filter(batch -> batch.baseOffset() < localStart).toList();
+            PartitionIndex index = objects.readManifest(BackupState.in(image).manifest())
+                    .listing(id)
+                    .index();
+            return SimBucket.read(objects, id, index).stream()
+                    .filter(batch -> batch.baseOffset() < localStart)
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

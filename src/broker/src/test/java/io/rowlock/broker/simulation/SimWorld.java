@@ -1,6 +1,5 @@
 package io.rowlock.broker.simulation;
 
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.partition.storage.Durability;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The state that all nodes and clients of one simulation share. */
 final class SimWorld {
@@ -47,7 +47,7 @@ final class SimWorld {
     private final long seed;
     private Durability durability;
     private boolean everUnsynced;
- private @Nullable SimBucket bucket;
+    private @Nullable SimBucket bucket;
     private final List<Throwable> failures = new ArrayList<>();
 
     SimWorld(long seed, Durability durability, Map<String, String> settings) {

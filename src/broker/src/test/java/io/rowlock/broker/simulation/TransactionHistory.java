@@ -1,8 +1,8 @@
 package io.rowlock.broker.simulation;
 
-import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.simulation.ClientHistory.Violation;
+import io.rowlock.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -126,18 +126,18 @@ final class TransactionHistory {
     private void scan(int partition, LogSnapshot log, Set<String> present) {
         Map<Long, List<Logged>> open = new TreeMap<>();
         for (RecordBatch batch : cluster.batches(partition, log)) {
-                if (batch.isControl()) {
-                    String source = "the marker at offset " + batch.baseOffset() + " of partition " + partition;
-                    for (Logged logged :
-                            Objects.requireNonNullElse(open.remove(batch.producerId()), List.<Logged>of())) {
-                        observe(logged, Records.isCommit(batch), source);
-                        present.add(logged.value());
-                    }
-                } else if (batch.isTransactional()) {
-                    List<Logged> values = open.computeIfAbsent(batch.producerId(), absent -> new ArrayList<>());
-                    Records.forEach(
-                            batch,
-                            (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value))); } }
+            if (batch.isControl()) {
+                String source = "the marker at offset " + batch.baseOffset() + " of partition " + partition;
+                for (Logged logged : Objects.requireNonNullElse(open.remove(batch.producerId()), List.<Logged>of())) {
+                    observe(logged, Records.isCommit(batch), source);
+                    present.add(logged.value());
+                }
+            } else if (batch.isTransactional()) {
+                List<Logged> values = open.computeIfAbsent(batch.producerId(), absent -> new ArrayList<>());
+                Records.forEach(
+                        batch, (offset, value) -> values.add(new Logged(partition, offset, batch.producerId(), value)));
+            }
+        }
         open.values().forEach(each -> each.forEach(logged -> present.add(logged.value())));
         long firstOpen = open.values().stream()
                 .mapToLong(each -> each.get(0).offset())

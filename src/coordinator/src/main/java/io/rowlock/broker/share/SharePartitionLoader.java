@@ -1,16 +1,15 @@
 package io.rowlock.broker.share;
 
-import io.rowlock.ports.async.Stages;
-import io.rowlock.broker.partition.remote.TimestampLookup;
 import io.rowlock.broker.config.group.OffsetReset;
 import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
 import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore.Stored;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.remote.TimestampLookup;
 import io.rowlock.broker.share.records.InFlightRecords;
 import io.rowlock.log.TimestampOffset;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a share-partition over in the store, and fits its stored state to the leader's log. */
@@ -62,13 +61,21 @@ record SharePartitionLoader(SharePartition target, SharePartitions node) {
 
     private void startAtTime(long stateEpoch, PartitionView view, long durationMs) {
         long timestamp = Math.max(0, node.clock().wallMillis() - durationMs);
-        TimestampLookup.firstAtOrAfter(target.log(), view.leaderLog(), timestamp, view.highWatermark()).whenComplete((found, failure) -> {
-            if (failure == null) {
-                target.open(stateEpoch, new InFlightRecords(found.map(TimestampOffset::offset).orElse(view.highWatermark())));
-            } else {
-                LOG.log(System.Logger.Level.WARNING, "Cannot search {0} by timestamp: {1}", target.log(), Stages.cause(failure));
-                target.close(ErrorCode.KAFKA_STORAGE_ERROR);
-            }
-        });
+        TimestampLookup.firstAtOrAfter(target.log(), view.leaderLog(), timestamp, view.highWatermark())
+                .whenComplete((found, failure) -> {
+                    if (failure == null) {
+                        target.open(
+                                stateEpoch,
+                                new InFlightRecords(
+                                        found.map(TimestampOffset::offset).orElse(view.highWatermark())));
+                    } else {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "Cannot search {0} by timestamp: {1}",
+                                target.log(),
+                                Stages.cause(failure));
+                        target.close(ErrorCode.KAFKA_STORAGE_ERROR);
+                    }
+                });
     }
 }

@@ -1,11 +1,8 @@
 package io.rowlock.broker.share;
 
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.share.records.AcquiredRange;
 import io.rowlock.broker.share.records.LogBatch;
@@ -20,7 +17,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One read from the log for an acquisition. It parses only batch headers, so records are still sent straight from the file. */
 public final class ShareRead {
@@ -38,7 +37,7 @@ public final class ShareRead {
     private final List<LogBatch> batches = new ArrayList<>();
     private FileRecords records = FileRecords.empty();
     private long availableBytes;
- private @Nullable CompletionStage<Void> download;
+    private @Nullable CompletionStage<Void> download;
 
     /** @param lastWanted the read ends with the batch that reaches this offset */
     ShareRead(Partition partition, PartitionView view, long from, long lastWanted, boolean readCommitted) {

@@ -1,13 +1,13 @@
 package io.rowlock.testkit;
 
+import io.rowlock.ports.objects.ObjectStore;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
-import io.rowlock.ports.objects.ObjectStore;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.nio.file.NoSuchFileException;
-import java.io.ByteArrayOutputStream;
 
 /** A bucket in memory. Thread-safe. */
 public final class MemoryObjectStore implements ObjectStore {
@@ -27,12 +27,16 @@ public final class MemoryObjectStore implements ObjectStore {
         if (content == null) {
             throw new NoSuchFileException(key);
         }
-        return Arrays.copyOfRange(content, (int) Math.min(position, content.length), (int) Math.min(position + length, content.length));
+        return Arrays.copyOfRange(
+                content, (int) Math.min(position, content.length), (int) Math.min(position + length, content.length));
     }
 
     @Override
     public synchronized List<String> list(String prefix, String after) {
-        return objects.tailMap(after, false).keySet().stream().filter(key -> key.startsWith(prefix)).limit(KEYS_MAX).toList();
+        return objects.tailMap(after, false).keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .limit(KEYS_MAX)
+                .toList();
     }
 
     @Override

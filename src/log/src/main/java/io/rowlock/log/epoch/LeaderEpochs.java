@@ -162,7 +162,9 @@ public final class LeaderEpochs {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof LeaderEpochs that && Arrays.equals(epochs, that.epochs) && Arrays.equals(starts, that.starts);
+        return other instanceof LeaderEpochs that
+                && Arrays.equals(epochs, that.epochs)
+                && Arrays.equals(starts, that.starts);
     }
 
     @Override

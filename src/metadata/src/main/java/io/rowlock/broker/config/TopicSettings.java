@@ -37,12 +37,12 @@ public final class TopicSettings {
     private final long retentionBytes;
     private final long fileDeleteDelayMs;
     private final boolean acceptsDeadLetters;
- private final TieringSettings tiering;
+    private final TieringSettings tiering;
 
     /** From canonical values. */
     TopicSettings(Function<Setting, String> values) {
         tiering = TieringSettings.of(values);
- segmentBytes = Integer.parseInt(values.apply(TopicConfigs.SEGMENT_BYTES));
+        segmentBytes = Integer.parseInt(values.apply(TopicConfigs.SEGMENT_BYTES));
         segmentMs = Long.parseLong(values.apply(TopicConfigs.SEGMENT_MS));
         segmentJitterMs = Long.parseLong(values.apply(TopicConfigs.SEGMENT_JITTER_MS));
         segmentIndexBytes = Integer.parseInt(values.apply(TopicConfigs.SEGMENT_INDEX_BYTES));
@@ -136,9 +136,11 @@ public final class TopicSettings {
         return accepted;
     }
 
-    public TieringSettings tiering() { return tiering; }
+    public TieringSettings tiering() {
+        return tiering;
+    }
 
- public int segmentBytes() {
+    public int segmentBytes() {
         return segmentBytes;
     }
 

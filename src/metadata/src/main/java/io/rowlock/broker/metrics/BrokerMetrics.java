@@ -157,10 +157,16 @@ public final class BrokerMetrics {
             "link");
     public static final Metric LINK_COPIED_BYTES = Metric.counter(
             "rowlock_link_copied_bytes_total", "Bytes that this node has copied from the source", "link");
-    public static final Metric BACKUP_AGE = Metric.gauge("rowlock_backup_age_seconds", "Age of the newest state that a restore from the bucket has completely");
-    public static final Metric BUCKET_REQUESTS = Metric.counter("rowlock_bucket_requests_total", "Requests that this node has sent to the bucket", "operation");
-    public static final Metric BUCKET_FAILURES = Metric.counter("rowlock_bucket_failures_total", "Requests to the bucket that have failed", "operation");
-    public static final Metric BUCKET_BYTES = Metric.counter("rowlock_bucket_bytes_total", "Bytes that this node has written to the bucket or read from it", "operation");
+    public static final Metric BACKUP_AGE = Metric.gauge(
+            "rowlock_backup_age_seconds", "Age of the newest state that a restore from the bucket has completely");
+    public static final Metric BUCKET_REQUESTS = Metric.counter(
+            "rowlock_bucket_requests_total", "Requests that this node has sent to the bucket", "operation");
+    public static final Metric BUCKET_FAILURES =
+            Metric.counter("rowlock_bucket_failures_total", "Requests to the bucket that have failed", "operation");
+    public static final Metric BUCKET_BYTES = Metric.counter(
+            "rowlock_bucket_bytes_total",
+            "Bytes that this node has written to the bucket or read from it",
+            "operation");
     public static final Metric SHARE_SESSIONS = Metric.gauge("rowlock_share_sessions", "Open share sessions");
     public static final Metric SHARE_PARTITIONS =
             Metric.gauge("rowlock_share_partitions", "Share-partitions that this node leads and has in memory");
@@ -270,7 +276,12 @@ public final class BrokerMetrics {
                 LINK_LAG_RECORDS,
                 LINK_LAG_SECONDS,
                 LINK_PROBLEMS,
-                LINK_COPIED_BYTES, BACKUP_AGE, BUCKET_REQUESTS, BUCKET_FAILURES, BUCKET_BYTES, SHARE_SESSIONS,
+                LINK_COPIED_BYTES,
+                BACKUP_AGE,
+                BUCKET_REQUESTS,
+                BUCKET_FAILURES,
+                BUCKET_BYTES,
+                SHARE_SESSIONS,
                 SHARE_PARTITIONS,
                 SHARE_ACQUIRED,
                 SHARE_ACKNOWLEDGED,

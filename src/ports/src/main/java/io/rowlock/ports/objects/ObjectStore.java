@@ -1,8 +1,8 @@
 package io.rowlock.ports.objects;
 
 import java.io.IOException;
-import java.util.List;
 import java.nio.file.NoSuchFileException;
+import java.util.List;
 
 /**
  * A bucket, below a prefix. Keys are paths of ASCII letters, digits, periods and hyphens. A key is written with one content only.

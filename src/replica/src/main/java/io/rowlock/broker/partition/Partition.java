@@ -1,7 +1,5 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
@@ -10,8 +8,10 @@ import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.metrics.TopicTraffic;
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.storage.CompactionState;
 import io.rowlock.broker.partition.storage.FlushPolicy;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.producer.ActiveProducer;

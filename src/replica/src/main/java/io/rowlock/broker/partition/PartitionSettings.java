@@ -1,7 +1,7 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.compaction.CompactionConfig;
@@ -29,4 +29,5 @@ public record PartitionSettings(
         LogConfig log,
         @Nullable CompactionConfig compaction,
         @Nullable LinkedTopic link,
-        boolean sealed, RemoteConfig remote) {}
+        boolean sealed,
+        RemoteConfig remote) {}

@@ -1,8 +1,8 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.partition.storage.UnsyncedAckGate;
 import java.util.concurrent.Executor;
@@ -30,4 +30,5 @@ public record ReplicaEnvironment(
         ReplicaConditionListener reports,
         LogStartOffsetManager logStarts,
         ReplicaMetrics metrics,
-        UnsyncedAckGate unsyncedAcks, RemoteLogs remote) {}
+        UnsyncedAckGate unsyncedAcks,
+        RemoteLogs remote) {}

@@ -70,7 +70,8 @@ final class RoleManager {
             return;
         }
         current.updateConfig(settings.log());
-        if (info.leader() == environment.nodeId() && !isHeldBack(info)) { makeLeader(info, settings.minInSyncReplicas());
+        if (info.leader() == environment.nodeId() && !isHeldBack(info)) {
+            makeLeader(info, settings.minInSyncReplicas());
         } else {
             makeFollower(info);
         }
@@ -78,7 +79,13 @@ final class RoleManager {
 
     private boolean isHeldBack(PartitionInfo info) {
         return !(role instanceof LeaderRole leader && leader.epoch() == info.leaderEpoch())
-                && environment.remote().holdsBack(partition, info.leaderEpoch(), log.snapshot(), !log.openTransactions().isEmpty());
+                && environment
+                        .remote()
+                        .holdsBack(
+                                partition,
+                                info.leaderEpoch(),
+                                log.snapshot(),
+                                !log.openTransactions().isEmpty());
     }
 
     private void makeLeader(PartitionInfo info, int minInSyncReplicas) {

@@ -2,8 +2,6 @@ package io.rowlock.broker.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.partition.remote.RemoteLogs;
-import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.image.MetadataDelta;
@@ -21,6 +19,8 @@ import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.maintenance.Checkpointer;
 import io.rowlock.broker.partition.maintenance.RetentionTask;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
+import io.rowlock.broker.partition.remote.RemoteConfig;
+import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.reporting.RetentionReporter;
 import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.partition.storage.Durability;
@@ -189,7 +189,8 @@ public final class SimulatedPartitions {
                 reported::put,
                 starts,
                 new ReplicaMetrics(),
-                new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)), RemoteLogs.NONE);
+                new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)),
+                RemoteLogs.NONE);
         ReplicaManager fresh = new ReplicaManager(
                 environment,
                 List.of(new PartitionOwner(owner, clock, scheduler, scheduler, committer)),
@@ -207,7 +208,9 @@ public final class SimulatedPartitions {
                             policy,
                             logConfig(),
                             compaction,
-                            null, false, RemoteConfig.DEFAULT);
+                            null,
+                            false,
+                            RemoteConfig.DEFAULT);
                 });
         LogCleaner freshCleaner = new LogCleaner(
                 fresh, logs, files, () -> cleanerSettings, clock, scheduler, cleanerRandom, cleanerTasks::add);

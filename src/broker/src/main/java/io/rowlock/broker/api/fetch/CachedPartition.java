@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.fetch;
 
-import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionListener;
 import io.rowlock.broker.partition.PartitionLookup;
@@ -13,6 +12,7 @@ import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -51,7 +51,7 @@ final class CachedPartition implements PartitionListener {
     private boolean isPaused;
     private boolean byName;
     private @Nullable ReadAhead readAhead;
- private @Nullable CompletionStage<Void> awaited;
+    private @Nullable CompletionStage<Void> awaited;
     /** The log end offset at the last notification. Confined to the partition's owner thread. */
     private long seenEnd = -1;
 

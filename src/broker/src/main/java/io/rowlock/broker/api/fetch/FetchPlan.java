@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.fetch;
 
-import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
+import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadAhead;
 import io.rowlock.log.ReadResult;
@@ -46,7 +46,8 @@ final class FetchPlan {
                 if (log != null && isEvicted(target, partition, log, limits)) {
                     return true;
                 }
-                if (log != null && target.fetchOffset() < visibleEnd(view, log, limits)
+                if (log != null
+                        && target.fetchOffset() < visibleEnd(view, log, limits)
                         && !log.isHot(target.fetchOffset())
                         && !log.isPrepared(wanted(target, view, log, limits), target.readAhead())) {
                     return true;
@@ -180,18 +181,23 @@ final class FetchPlan {
                         : log.read(target.fetchOffset(), upperBound, room, taken == 0);
             }
             return found instanceof FetchSlice slice
-                    ? found(target, view, limits,
+                    ? found(
+                            target,
+                            view,
+                            limits,
                             null,
                             slice,
                             slice.records().sizeInBytes() == 0,
                             ReadReplicaSelector.NONE)
-                    : afterLogStartMoved(target, partition, view, limits); } catch (IOException | RuntimeException e) {
+                    : afterLogStartMoved(target, partition, view, limits);
+        } catch (IOException | RuntimeException e) {
             return unreadable(target, partition, limits, e);
         }
     }
 
     /** The segment was removed during the read. If it was evicted, the next plan finds the records in the bucket. */
-    private static PartitionFetchResult afterLogStartMoved(CachedPartition target, Partition partition, PartitionView view, FetchLimits limits) {
+    private static PartitionFetchResult afterLogStartMoved(
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits) {
         if (limits.forReplica() || !partition.settings().remote().tiered()) {
             return outOfRange(target, view, view.openLog(), limits);
         }
@@ -200,20 +206,37 @@ final class FetchPlan {
     }
 
     /** Returns no records until they are downloaded, so that the fetch's other partitions do not wait. */
-    private static PartitionFetchResult readEvicted(CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+    private static PartitionFetchResult readEvicted(
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
         int room = (int) Math.max(0, Math.min(target.maxBytes(), limits.maxBytes() - taken));
         if (room == 0 && taken > 0) {
             return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
         }
-        RemoteRead read = partition.remote().read(partition, target.fetchOffset(), room, taken == 0, limits.visibility() == FetchVisibility.COMMITTED_CONSUMER);
+        RemoteRead read = partition
+                .remote()
+                .read(
+                        partition,
+                        target.fetchOffset(),
+                        room,
+                        taken == 0,
+                        limits.visibility() == FetchVisibility.COMMITTED_CONSUMER);
         if (read instanceof RemoteRead.Found cached) {
-            return found(target, view, limits, null, cached.slice(), cached.slice().records().sizeInBytes() == 0, ReadReplicaSelector.NONE);
+            return found(
+                    target,
+                    view,
+                    limits,
+                    null,
+                    cached.slice(),
+                    cached.slice().records().sizeInBytes() == 0,
+                    ReadReplicaSelector.NONE);
         }
         if (read instanceof RemoteRead.Pending pending) {
             target.changeWhen(pending.ready(), partition);
             return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
         }
-        return PartitionFetchResult.failed(target, read instanceof RemoteRead.OutOfRange ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.KAFKA_STORAGE_ERROR);
+        return PartitionFetchResult.failed(
+                target,
+                read instanceof RemoteRead.OutOfRange ? ErrorCode.OFFSET_OUT_OF_RANGE : ErrorCode.KAFKA_STORAGE_ERROR);
     }
 
     private static PartitionFetchResult unreadable(
@@ -228,10 +251,21 @@ final class FetchPlan {
     }
 
     private static PartitionFetchResult found(
-            CachedPartition target, PartitionView view, FetchLimits limits, @Nullable EpochEnd diverging, @Nullable FetchSlice slice, boolean noRoom, int preferredReadReplica) {
+            CachedPartition target,
+            PartitionView view,
+            FetchLimits limits,
+            @Nullable EpochEnd diverging,
+            @Nullable FetchSlice slice,
+            boolean noRoom,
+            int preferredReadReplica) {
         Partition partition = target.partition();
         LogSnapshot log = view.openLog();
-        return new PartitionFetchResult(target, ErrorCode.NONE, view.highWatermark(), view.lastStableOffset(), limits.forReplica() || partition == null ? log.startOffset() : partition.startOffset(log),
+        return new PartitionFetchResult(
+                target,
+                ErrorCode.NONE,
+                view.highWatermark(),
+                view.lastStableOffset(),
+                limits.forReplica() || partition == null ? log.startOffset() : partition.startOffset(log),
                 diverging,
                 slice,
                 noRoom,

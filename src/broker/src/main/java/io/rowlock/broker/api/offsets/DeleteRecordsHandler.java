@@ -1,10 +1,9 @@
 package io.rowlock.broker.api.offsets;
 
-import io.rowlock.broker.cluster.backup.DeletedRecords;
-import java.util.function.BiFunction;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
+import io.rowlock.broker.cluster.backup.DeletedRecords;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.partition.DeleteRecordsOutcome;
 import io.rowlock.broker.partition.LogStartOffsetManager;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -45,7 +45,10 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     private final BiFunction<PartitionId, DeletedRecords, CompletionStage<Void>> deleteInBucket;
 
     /** @param deleteInBucket stores the new start of a tiered partition, and completes when this node has applied it */
-    public DeleteRecordsHandler(ReplicaManager partitions, LogStartOffsetManager starts, BiFunction<PartitionId, DeletedRecords, CompletionStage<Void>> deleteInBucket) {
+    public DeleteRecordsHandler(
+            ReplicaManager partitions,
+            LogStartOffsetManager starts,
+            BiFunction<PartitionId, DeletedRecords, CompletionStage<Void>> deleteInBucket) {
         this.deleteInBucket = deleteInBucket;
         this.partitions = partitions;
         this.starts = starts;
@@ -109,10 +112,12 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
             return starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout);
         }
         long logStart = Math.max(start, partition.startOffset(view.leaderLog()));
- return deleteInBucket.apply(partition.key().id(), new DeletedRecords(logStart, view.leaderEpoch()))
+        return deleteInBucket
+                .apply(partition.key().id(), new DeletedRecords(logStart, view.leaderEpoch()))
                 .thenCompose(stored -> starts.deleteRecords(partition, view.leaderLog(), start, followerTimeout))
                 .thenApply(outcome -> outcome.error() == ErrorCode.NONE
-                        ? new DeleteRecordsOutcome(ErrorCode.NONE, logStart) : outcome)
+                        ? new DeleteRecordsOutcome(ErrorCode.NONE, logStart)
+                        : outcome)
                 // Only PostgreSQL can fail here. Its outage is logged elsewhere, and clients retry.
                 .exceptionally(failure -> DeleteRecordsOutcome.failed(ErrorCode.REQUEST_TIMED_OUT))
                 .toCompletableFuture();

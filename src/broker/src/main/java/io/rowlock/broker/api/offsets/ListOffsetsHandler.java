@@ -1,7 +1,5 @@
 package io.rowlock.broker.api.offsets;
 
-import io.rowlock.ports.async.Stages;
-import java.util.concurrent.CompletionStage;
 import io.rowlock.broker.api.ApiHandler;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.offsets.OffsetSpecKind.Result;
@@ -10,6 +8,7 @@ import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.peer.PeerService;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ListOffsetsRequest;
@@ -18,13 +17,13 @@ import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
 import io.rowlock.protocol.message.ListOffsetsResponse;
 import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.rowlock.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -63,11 +62,12 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
     /** Serves the same lookups to other nodes. */
     public PeerService<ListOffsetsRequest, ListOffsetsResponse> peerService() {
         return request -> CompletableFuture.supplyAsync(
-                () -> lookUp(ApiKey.LIST_OFFSETS.highestStableVersion(), request), readers).thenCompose(response -> response);
+                        () -> lookUp(ApiKey.LIST_OFFSETS.highestStableVersion(), request), readers)
+                .thenCompose(response -> response);
     }
 
     private CompletionStage<ListOffsetsResponse> lookUp(int version, ListOffsetsRequest request) {
- List<CompletableFuture<?>> lookups = new ArrayList<>();
+        List<CompletableFuture<?>> lookups = new ArrayList<>();
         boolean readCommitted = request.isolationLevel() == READ_COMMITTED;
         List<ListOffsetsTopicResponse> topics = new ArrayList<>(request.topics().size());
         uniquePartitions(request).forEach((name, partitions) -> {
@@ -75,13 +75,20 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
             partitions.forEach((index, requested) -> {
                 ListOffsetsPartitionResponse response = new ListOffsetsPartitionResponse().setPartitionIndex(index);
                 results.add(response);
-                lookups.add(requested.map(query -> lookUp(version, name, query, readCommitted)).orElseGet(() -> failed(ErrorCode.INVALID_REQUEST))
-                        .thenAccept(result -> response.setErrorCode(result.error().code()).setTimestamp(result.timestamp()).setOffset(result.offset()).setLeaderEpoch(version >= LEADER_EPOCH_VERSION ? result.leaderEpoch() : -1))
+                lookups.add(requested
+                        .map(query -> lookUp(version, name, query, readCommitted))
+                        .orElseGet(() -> failed(ErrorCode.INVALID_REQUEST))
+                        .thenAccept(
+                                result -> response.setErrorCode(result.error().code())
+                                        .setTimestamp(result.timestamp())
+                                        .setOffset(result.offset())
+                                        .setLeaderEpoch(version >= LEADER_EPOCH_VERSION ? result.leaderEpoch() : -1))
                         .toCompletableFuture());
             });
             topics.add(new ListOffsetsTopicResponse().setName(name).setPartitions(results));
         });
-        return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new)).thenApply(done -> new ListOffsetsResponse().setTopics(topics));
+        return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new))
+                .thenApply(done -> new ListOffsetsResponse().setTopics(topics));
     }
 
     /** The queries by topic and partition. A repeated partition maps to an empty value, because Kafka rejects it. */
@@ -97,7 +104,8 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         return once;
     }
 
-    private CompletionStage<Result> lookUp(int version, String topic, ListOffsetsPartition requested, boolean readCommitted) {
+    private CompletionStage<Result> lookUp(
+            int version, String topic, ListOffsetsPartition requested, boolean readCommitted) {
         OffsetSpecKind query = OffsetSpecKind.of(requested.timestamp());
         if (!query.isKnown(requested.timestamp(), version)) {
             return failed(ErrorCode.UNSUPPORTED_VERSION);
@@ -112,13 +120,15 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest, 
         if (error != ErrorCode.NONE) {
             return failed(error);
         }
-        return query.lookUp(partition, view, requested.timestamp(), readCommitted).handle((result, failure) -> {
-            if (failure != null) {
-                return Result.failed(errorAfter(failure, partition, requested));
-            }
-            boolean unknownToClient = result.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
-            return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : result;
-        });
+        return query.lookUp(partition, view, requested.timestamp(), readCommitted)
+                .handle((result, failure) -> {
+                    if (failure != null) {
+                        return Result.failed(errorAfter(failure, partition, requested));
+                    }
+                    boolean unknownToClient =
+                            result.error() == ErrorCode.OFFSET_NOT_AVAILABLE && version < OFFSET_NOT_AVAILABLE_VERSION;
+                    return unknownToClient ? Result.failed(ErrorCode.LEADER_NOT_AVAILABLE) : result;
+                });
     }
 
     private static ErrorCode errorAfter(Throwable failure, Partition partition, ListOffsetsPartition requested) {

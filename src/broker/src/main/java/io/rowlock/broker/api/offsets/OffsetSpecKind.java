@@ -1,17 +1,15 @@
 package io.rowlock.broker.api.offsets;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.Optional;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.remote.TimestampLookup;
-import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.TimestampOffset;
 import io.rowlock.protocol.ErrorCode;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** The meaning of a ListOffsets timestamp: one of Kafka's special values, or a real time. */
 enum OffsetSpecKind {
@@ -64,12 +62,22 @@ enum OffsetSpecKind {
         Result localStart = Result.at(-1, log.startOffset(), log.epochOf(log.startOffset()));
         boolean tiered = partition.settings().remote().tiered();
         return switch (this) {
-            case MAX_TIMESTAMP -> TimestampLookup.latest(partition, log, visibleEnd).thenApply(record -> found(record, endIsKnown));
-            case BY_TIME -> TimestampLookup.firstAtOrAfter(partition, log, timestamp, visibleEnd).thenApply(record -> found(record, endIsKnown));
-            case LATEST -> CompletableFuture.completedFuture(endIsKnown ? Result.at(-1, visibleEnd, log.latestEpoch()) : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE));
+            case MAX_TIMESTAMP ->
+                TimestampLookup.latest(partition, log, visibleEnd).thenApply(record -> found(record, endIsKnown));
+            case BY_TIME ->
+                TimestampLookup.firstAtOrAfter(partition, log, timestamp, visibleEnd)
+                        .thenApply(record -> found(record, endIsKnown));
+            case LATEST ->
+                CompletableFuture.completedFuture(
+                        endIsKnown
+                                ? Result.at(-1, visibleEnd, log.latestEpoch())
+                                : Result.failed(ErrorCode.OFFSET_NOT_AVAILABLE));
             case EARLIEST_LOCAL -> CompletableFuture.completedFuture(localStart);
-            case EARLIEST, LATEST_TIERED, EARLIEST_PENDING_UPLOAD -> CompletableFuture.completedFuture(
-                    tiered ? inBucket(partition.remote().range(partition, log), log, localStart) : this == EARLIEST ? localStart : Result.NOTHING);
+            case EARLIEST, LATEST_TIERED, EARLIEST_PENDING_UPLOAD ->
+                CompletableFuture.completedFuture(
+                        tiered
+                                ? inBucket(partition.remote().range(partition, log), log, localStart)
+                                : this == EARLIEST ? localStart : Result.NOTHING);
         };
     }
 
@@ -84,7 +92,9 @@ enum OffsetSpecKind {
             return Result.NOTHING;
         }
         long next = Math.max(remote.uploadedEnd(), log.startOffset());
-        return this == LATEST_TIERED ? Result.at(-1, remote.uploadedEnd() - 1, remote.uploadedEpoch()) : Result.at(-1, next, log.epochOf(next));
+        return this == LATEST_TIERED
+                ? Result.at(-1, remote.uploadedEnd() - 1, remote.uploadedEpoch())
+                : Result.at(-1, next, log.epochOf(next));
     }
 
     private static Result found(Optional<TimestampOffset> found, boolean endIsKnown) {

@@ -1,6 +1,5 @@
 package io.rowlock.broker.api.sharefetch;
 
-import io.rowlock.ports.async.Stages;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.api.sharefetch.ShareSession.Member;
 import io.rowlock.broker.cluster.image.PartitionId;

@@ -1,30 +1,30 @@
 package io.rowlock.broker.backup.control;
 
-import io.rowlock.broker.backup.spi.BackupSection;
-import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.state.BucketContext;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
-import java.time.Duration;
+import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import io.rowlock.broker.backup.format.Manifest;
-import io.rowlock.broker.backup.state.ManifestCache;
-import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
-import io.rowlock.ports.async.Stages;
 import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.ports.async.Stages;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Publishes a manifest each interval, while this node is the active one with the lowest id. Thread-safe.
@@ -54,24 +54,31 @@ public final class BackupCoordinator {
         this.manifests = manifests;
         this.cluster = cluster;
         this.collector = new ObjectCollector(node);
-        this.outage = new OutageLogger(node.clock(), LOG, "The backup to " + node.store().location());
+        this.outage = new OutageLogger(
+                node.clock(), LOG, "The backup to " + node.store().location());
         this.problemStoredAtNanos = node.clock().monotonicNanos();
     }
 
     public void start() {
         Stages.call(() -> isDue(node.image()) ? publishNext() : CompletableFuture.<Void>completedFuture(null))
-                .exceptionallyCompose(failure -> report(failure).thenCompose(done -> node.pause(node.within(RETRY_DELAY))))
+                .exceptionallyCompose(
+                        failure -> report(failure).thenCompose(done -> node.pause(node.within(RETRY_DELAY))))
                 .thenCompose(done -> node.pause(node.within(CHECK_INTERVAL)))
                 .thenRun(this::start);
     }
 
     private boolean isDue(MetadataImage image) {
-        int lowest = image.nodes().stream().filter(NodeInfo::isActive).mapToInt(NodeInfo::id).min().orElse(-1);
+        int lowest = image.nodes().stream()
+                .filter(NodeInfo::isActive)
+                .mapToInt(NodeInfo::id)
+                .min()
+                .orElse(-1);
         BackupState state = BackupState.in(image);
         return lowest == cluster.nodeId()
                 && FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE)
                 && (state.timeline() != ProducerIdFloor.of(image)
-                        || Math.abs(node.clock().wallMillis() - state.manifest().startedAtMillis()) >= node.config().interval().toMillis());
+                        || Math.abs(node.clock().wallMillis() - state.manifest().startedAtMillis())
+                                >= node.config().interval().toMillis());
     }
 
     private CompletionStage<Void> publishNext() {
@@ -84,7 +91,8 @@ public final class BackupCoordinator {
                         : publish(state.manifest(), timeline, base, "").thenApply(done -> base))
                 .thenCompose(base -> barrierFor(base)
                         .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting).run())
-                        .thenCompose(result -> publish(base.id(), timeline, result.manifest(), result.problem()).thenRun(() -> onPublished(result))));
+                        .thenCompose(result -> publish(base.id(), timeline, result.manifest(), result.problem())
+                                .thenRun(() -> onPublished(result))));
     }
 
     private Manifest newestManifest(MetadataImage image) throws IOException {
@@ -104,14 +112,23 @@ public final class BackupCoordinator {
     private Manifest replaceMissing(MetadataImage image, ManifestId stored) throws IOException {
         Bucket bucket = node.bucket();
         List<ManifestId> earlier = stored.number() == 0 ? List.of() : bucket.manifests(0);
-        if (earlier.isEmpty() && stored.number() > 0 && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()))) {
-            throw new IOException("the bucket has nothing below " + bucket.keys().root() + ", but tiered topics need their records from there."
+        if (earlier.isEmpty()
+                && stored.number() > 0
+                && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()))) {
+            throw new IOException("the bucket has nothing below "
+                    + bucket.keys().root() + ", but tiered topics need their records from there."
                     + " Correct rowlock.object-storage.url, or copy those objects to it");
         }
-        Manifest source = earlier.isEmpty() ? Manifest.empty(image.clusterId()) : bucket.readManifest(earlier.get(earlier.size() - 1));
+        Manifest source = earlier.isEmpty()
+                ? Manifest.empty(image.clusterId())
+                : bucket.readManifest(earlier.get(earlier.size() - 1));
         // Its time makes the next manifest due at once, also after a failure.
-        ManifestId id = new ManifestId(stored.number() + 1, node.clock().wallMillis() - node.config().interval().toMillis(), node.nonce());
-        Manifest first = new Manifest(image.clusterId(), id, source.recoverableAtMillis(), source.sections(), source.partitions());
+        ManifestId id = new ManifestId(
+                stored.number() + 1,
+                node.clock().wallMillis() - node.config().interval().toMillis(),
+                node.nonce());
+        Manifest first = new Manifest(
+                image.clusterId(), id, source.recoverableAtMillis(), source.sections(), source.partitions());
         bucket.write(first);
         return first;
     }
@@ -143,11 +160,16 @@ public final class BackupCoordinator {
 
     private CompletionStage<Void> publish(ManifestId expected, long timeline, Manifest manifest, String problem) {
         MetadataImage image = node.image();
-        List<PartitionId> deleted = image.entries().get(DeletedRecords.STORED).keySet().stream().filter(id -> image.topic(id.topicId()) == null).toList();
-        BackupState next = new BackupState(manifest.id(), timeline, manifest.recoverableAtMillis(), manifest.bytes(), "", "").withProblem(node.store().location(), problem);
+        List<PartitionId> deleted = image.entries().get(DeletedRecords.STORED).keySet().stream()
+                .filter(id -> image.topic(id.topicId()) == null)
+                .toList();
+        BackupState next = new BackupState(
+                        manifest.id(), timeline, manifest.recoverableAtMillis(), manifest.bytes(), "", "")
+                .withProblem(node.store().location(), problem);
         return cluster.update(entries -> {
                     ManifestId stored = entries.get(BackupState.STORED).manifest();
-                    boolean follows = (stored.equals(expected) || stored.equals(manifest.id())) && entries.get(ProducerIdFloor.STORED) == timeline;
+                    boolean follows = (stored.equals(expected) || stored.equals(manifest.id()))
+                            && entries.get(ProducerIdFloor.STORED) == timeline;
                     if (follows) {
                         next.storeIn(entries);
                         DeletedRecords.remove(entries, deleted);
@@ -175,12 +197,15 @@ public final class BackupCoordinator {
     private CompletionStage<Boolean> report(Throwable failure) {
         outage.failed(failure);
         long now = node.clock().monotonicNanos();
-        if (!BackupState.in(node.image()).problem().isEmpty() && now - problemStoredAtNanos < node.config().interval().toNanos()) {
+        if (!BackupState.in(node.image()).problem().isEmpty()
+                && now - problemStoredAtNanos < node.config().interval().toNanos()) {
             return CompletableFuture.completedFuture(false);
         }
         problemStoredAtNanos = now;
         return cluster.update(entries -> {
-                    entries.get(BackupState.STORED).withProblem(node.store().location(), OutageLogger.reason(failure)).storeIn(entries);
+                    entries.get(BackupState.STORED)
+                            .withProblem(node.store().location(), OutageLogger.reason(failure))
+                            .storeIn(entries);
                     return true;
                 })
                 .exceptionally(unstored -> {

@@ -1,35 +1,35 @@
 package io.rowlock.broker.backup.control;
 
-import io.rowlock.protocol.ApiKey;
-import java.util.ArrayList;
-import io.rowlock.protocol.message.BackupPartitionsRequest;
-import io.rowlock.protocol.message.BackupPartitionsResponse;
+import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.ObjectId;
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.BackupPartitionsRequest;
+import io.rowlock.protocol.message.BackupPartitionsResponse;
+import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import io.rowlock.broker.backup.format.Manifest;
-import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.backup.format.ObjectId;
-import java.util.Objects;
-import io.rowlock.broker.cluster.store.OutageLogger;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.broker.cluster.image.PartitionInfo;
-import java.util.Set;
-import io.rowlock.ports.async.Stages;
-import io.rowlock.broker.cluster.image.TopicInfo;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
 
 /** Collects the next manifest from the leaders, and writes it to the bucket. Its stages run one after the other. */
 final class ManifestRound {
@@ -59,11 +59,14 @@ final class ManifestRound {
         this.base = base;
         this.barrier = barrier;
         this.id = new ManifestId(base.id().number() + 1, node.clock().wallMillis(), node.nonce());
-        this.deadlineNanos = node.clock().monotonicNanos() + Math.min(FLUSH_TIME_MAX.toNanos(), node.config().interval().toNanos());
+        this.deadlineNanos = node.clock().monotonicNanos()
+                + Math.min(FLUSH_TIME_MAX.toNanos(), node.config().interval().toNanos());
     }
 
     CompletionStage<Result> run() {
-        return poll(FIRST_POLL).thenCompose(done -> cluster.catchUp().get()).thenCompose(current -> node.run(node.config().pools().control(), this::write));
+        return poll(FIRST_POLL)
+                .thenCompose(done -> cluster.catchUp().get())
+                .thenCompose(current -> node.run(node.config().pools().control(), this::write));
     }
 
     /** Queries the leaders until all have flushed. */
@@ -81,13 +84,18 @@ final class ManifestRound {
             return CompletableFuture.completedFuture(null);
         }
         leaders.remove(PartitionInfo.NO_LEADER);
-        Duration next = Duration.ofNanos(Math.min(2 * pause.toNanos(), node.within(POLL_MAX).toNanos()));
-        return Stages.forEach(leaders, this::query).thenCompose(done -> node.pause(pause)).thenCompose(over -> poll(next));
+        Duration next = Duration.ofNanos(
+                Math.min(2 * pause.toNanos(), node.within(POLL_MAX).toNanos()));
+        return Stages.forEach(leaders, this::query)
+                .thenCompose(done -> node.pause(pause))
+                .thenCompose(over -> poll(next));
     }
 
     private CompletionStage<Boolean> query(int leader) {
-        BackupPartitionsRequest request = new BackupPartitionsRequest().setManifest(base.id().toString()).setFlush(id.nonce());
-        return cluster.peers().send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, REQUEST_TIMEOUT)
+        BackupPartitionsRequest request =
+                new BackupPartitionsRequest().setManifest(base.id().toString()).setFlush(id.nonce());
+        return cluster.peers()
+                .send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, REQUEST_TIMEOUT)
                 .exceptionally(failure -> new BackupPartitionsResponse().setProblem(OutageLogger.reason(failure)))
                 .thenApply(response -> {
                     absences.compute(leader, (any, before) -> response.problem());
@@ -124,32 +132,51 @@ final class ManifestRound {
                 }
             }
         }
-        Manifest manifest = new Manifest(base.clusterId(), id, behind.isEmpty() ? barrier.readAtMillis() : base.recoverableAtMillis(), writeSections(image, behind.isEmpty()), listings);
+        Manifest manifest = new Manifest(
+                base.clusterId(),
+                id,
+                behind.isEmpty() ? barrier.readAtMillis() : base.recoverableAtMillis(),
+                writeSections(image, behind.isEmpty()),
+                listings);
         node.bucket().write(manifest);
-        return new Result(manifest, behind.stream().sorted().findFirst().map(first -> first + (behind.size() > 1 ? " (and " + (behind.size() - 1) + " more)" : "")).orElse(""));
+        return new Result(
+                manifest,
+                behind.stream()
+                        .sorted()
+                        .findFirst()
+                        .map(first -> first + (behind.size() > 1 ? " (and " + (behind.size() - 1) + " more)" : ""))
+                        .orElse(""));
     }
 
     /** The end of the records that both indexes list. The epochs differ if the index was truncated and extended again. */
     private static long evictableEnd(PartitionIndex before, PartitionIndex next) {
         long end = Math.min(before.recordsEnd(), next.recordsEnd());
-        boolean same = end <= next.start() || before.epochs().epochOf(end - 1) == next.epochs().epochOf(end - 1);
+        boolean same = end <= next.start()
+                || before.epochs().epochOf(end - 1) == next.epochs().epochOf(end - 1);
         return before.tiered() && next.tiered() && same ? end : 0;
     }
 
     private String cause(PartitionInfo info, @Nullable UploadedPartition offer) {
         if (offer != null) {
-            return Objects.requireNonNullElse(offer.problem(), "its upload is under way, or waits for an open transaction");
+            return Objects.requireNonNullElse(
+                    offer.problem(), "its upload is under way, or waits for an open transaction");
         }
-        return info.leader() < 0 ? "it has no leader" : "node " + info.leader() + " does not report it: " + absences.getOrDefault(info.leader(), "it does not lead it yet");
+        return info.leader() < 0
+                ? "it has no leader"
+                : "node " + info.leader() + " does not report it: "
+                        + absences.getOrDefault(info.leader(), "it does not lead it yet");
     }
 
     private Map<String, ObjectId> writeSections(MetadataImage image, boolean barrierPassed) throws IOException {
         Map<String, ObjectId> sections = new TreeMap<>(base.sections());
         for (BackupSection section : node.config().sections()) {
-            byte[] content = !section.precedesRecords() ? section.read(image) : barrierPassed ? barrier.sections().get(section.name()) : null;
+            byte[] content = !section.precedesRecords()
+                    ? section.read(image)
+                    : barrierPassed ? barrier.sections().get(section.name()) : null;
             ObjectId stored = sections.get(section.name());
             if (content != null && (stored == null || !stored.hasContent(content))) {
-                sections.put(section.name(), node.bucket().writeSection(section.name(), content, id.number(), node.nonce()));
+                sections.put(
+                        section.name(), node.bucket().writeSection(section.name(), content, id.number(), node.nonce()));
             }
         }
         return sections;

@@ -1,27 +1,27 @@
 package io.rowlock.broker.backup.control;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import io.rowlock.broker.backup.format.Bucket;
-import io.rowlock.broker.backup.state.BucketContext;
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.ExtentTree;
-import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.List;
 import io.rowlock.broker.backup.format.Manifest;
-import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
 import io.rowlock.broker.backup.format.ObjectId;
 import io.rowlock.broker.backup.format.ObjectKeys;
-import io.rowlock.ports.objects.ObjectStore;
-import java.util.Optional;
-import io.rowlock.broker.cluster.store.OutageLogger;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.ports.objects.ObjectStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Deletes expired manifests, and the objects that no remaining one lists. Thread-safe.
@@ -49,16 +49,18 @@ final class ObjectCollector {
         if (node.clock().monotonicNanos() - dueAtNanos < 0 || !running.compareAndSet(false, true)) {
             return;
         }
-        node.run(node.config().pools().control(), () -> new Sweep(node.bucket()).run(published)).whenComplete((deleted, failure) -> {
-            if (failure == null) {
-                outage.succeeded();
-                LOG.log(System.Logger.Level.DEBUG, "Deleted {0} objects from the bucket", deleted);
-                dueAtNanos = node.clock().monotonicNanos() + node.config().retention().toNanos() / RUNS_PER_RETENTION;
-            } else {
-                outage.failed(failure);
-            }
-            running.set(false);
-        });
+        node.run(node.config().pools().control(), () -> new Sweep(node.bucket()).run(published))
+                .whenComplete((deleted, failure) -> {
+                    if (failure == null) {
+                        outage.succeeded();
+                        LOG.log(System.Logger.Level.DEBUG, "Deleted {0} objects from the bucket", deleted);
+                        dueAtNanos = node.clock().monotonicNanos()
+                                + node.config().retention().toNanos() / RUNS_PER_RETENTION;
+                    } else {
+                        outage.failed(failure);
+                    }
+                    running.set(false);
+                });
     }
 
     private final class Sweep {
@@ -74,11 +76,15 @@ final class ObjectCollector {
 
         long run(ManifestId published) throws IOException {
             List<ManifestId> all = bucket.manifests(0);
-            Map<Long, Long> twins = all.stream().collect(Collectors.groupingBy(ManifestId::number, Collectors.counting()));
-            long expiredAt = node.clock().wallMillis() - node.config().retention().toMillis();
+            Map<Long, Long> twins =
+                    all.stream().collect(Collectors.groupingBy(ManifestId::number, Collectors.counting()));
+            long expiredAt =
+                    node.clock().wallMillis() - node.config().retention().toMillis();
             // Of several manifests with one number, nothing tells which was published.
             Optional<ManifestId> oldest = all.stream()
-                    .filter(id -> id.number() < published.number() - 1 && id.startedAtMillis() <= expiredAt && twins.getOrDefault(id.number(), 0L) == 1)
+                    .filter(id -> id.number() < published.number() - 1
+                            && id.startedAtMillis() <= expiredAt
+                            && twins.getOrDefault(id.number(), 0L) == 1)
                     .max(Comparator.naturalOrder());
             if (oldest.isEmpty()) {
                 return 0;
@@ -101,7 +107,9 @@ final class ObjectCollector {
         }
 
         private void sweepSections(Manifest kept) throws IOException {
-            Set<String> listed = kept.sections().entrySet().stream().map(each -> keys.section(each.getKey(), each.getValue())).collect(Collectors.toSet());
+            Set<String> listed = kept.sections().entrySet().stream()
+                    .map(each -> keys.section(each.getKey(), each.getValue()))
+                    .collect(Collectors.toSet());
             bucket.forEachKey(keys.sections(), "", key -> {
                 if (isTooOld(ObjectKeys.generationOfSection(key), kept) && !listed.contains(key)) {
                     delete(key);
@@ -131,12 +139,17 @@ final class ObjectCollector {
             try {
                 bucket.forEachKey(keys.partition(partition), "", key -> {
                     ObjectKeys.ExtentKey parsed = ObjectKeys.parseExtent(key);
-                    if (parsed != null && isTooOld(parsed.generation(), kept) && !tree.lists(index, parsed.start(), key)) {
+                    if (parsed != null
+                            && isTooOld(parsed.generation(), kept)
+                            && !tree.lists(index, parsed.start(), key)) {
                         delete(key);
                     }
                 });
             } catch (DamagedObjectException e) {
-                LOG.log(System.Logger.Level.WARNING, "Cannot delete the expired objects of one partition: {0}", e.getMessage());
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Cannot delete the expired objects of one partition: {0}",
+                        e.getMessage());
             }
         }
 

@@ -1,11 +1,11 @@
 package io.rowlock.broker.backup.control;
 
-import java.util.HashMap;
-import java.util.Map;
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Group offsets that wait for the records which were committed before them. A restored application would otherwise skip input whose
@@ -23,7 +23,9 @@ final class RecordBarrier {
     RecordBarrier(long readAtMillis, Map<String, byte[]> sections, MetadataImage image) {
         this.readAtMillis = readAtMillis;
         this.sections = sections;
-        image.topics().forEach(topic -> topic.partitions().forEach(info -> targets.put(new PartitionId(topic.id(), info.index()), UNKNOWN)));
+        image.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(info -> targets.put(new PartitionId(topic.id(), info.index()), UNKNOWN)));
     }
 
     long readAtMillis() {
@@ -36,7 +38,9 @@ final class RecordBarrier {
 
     /** Whether the index that the leader offers with this target has passed the barrier. A later target is lower only after a loss. */
     boolean isPassedBy(PartitionId id, UploadedPartition offer, PartitionIndex index) {
-        Long target = offer.target() < 0 ? targets.get(id) : targets.computeIfPresent(id, (any, known) -> Math.min(known, offer.target()));
+        Long target = offer.target() < 0
+                ? targets.get(id)
+                : targets.computeIfPresent(id, (any, known) -> Math.min(known, offer.target()));
         return target == null || (offer.target() >= 0 && index.end() >= target);
     }
 

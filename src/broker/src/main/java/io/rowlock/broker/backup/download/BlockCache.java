@@ -1,21 +1,21 @@
 package io.rowlock.broker.backup.download;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.backup.format.ChunkFooter;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.log.LogEnvironment;
 import io.rowlock.ports.Disk;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.io.IOException;
 import java.util.LinkedHashMap;
-import io.rowlock.log.LogEnvironment;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.cluster.image.PartitionId;
-import java.nio.file.Path;
-import java.util.function.Predicate;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A bounded set of downloaded blocks in the data directory. The least recently used block goes first. Thread-safe. */
 final class BlockCache {
@@ -109,7 +109,11 @@ final class BlockCache {
         while (true) {
             CachedBlock oldest;
             synchronized (this) {
-                oldest = usedAtNanos.entrySet().stream().findFirst().filter(each -> test.test(each.getValue())).map(Map.Entry::getKey).orElse(null);
+                oldest = usedAtNanos.entrySet().stream()
+                        .findFirst()
+                        .filter(each -> test.test(each.getValue()))
+                        .map(Map.Entry::getKey)
+                        .orElse(null);
             }
             if (oldest == null) {
                 return;
@@ -125,12 +129,18 @@ final class BlockCache {
                 return;
             }
             bytes -= block.size;
-            byEnd.computeIfPresent(block.partition, (id, blocks) -> blocks.remove(block.end, block) && blocks.isEmpty() ? null : blocks);
+            byEnd.computeIfPresent(
+                    block.partition,
+                    (id, blocks) -> blocks.remove(block.end, block) && blocks.isEmpty() ? null : blocks);
         }
         try {
             block.delete(environment.disk());
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot delete a file in {0}: {1}. The next start removes it.", directory, e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot delete a file in {0}: {1}. The next start removes it.",
+                    directory,
+                    e.getMessage());
         }
     }
 }

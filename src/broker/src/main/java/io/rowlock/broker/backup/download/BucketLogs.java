@@ -1,34 +1,34 @@
 package io.rowlock.broker.backup.download;
 
-import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.backup.state.BucketContext;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import io.rowlock.broker.cluster.backup.DeletedRecords;
-import java.time.Duration;
 import io.rowlock.broker.backup.format.Extent;
-import java.io.IOException;
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.broker.backup.state.LogComparison;
-import io.rowlock.log.LogEnvironment;
-import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.backup.format.Manifest;
-import io.rowlock.broker.backup.state.ManifestCache;
-import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
-import java.util.Optional;
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.backup.format.PartitionIndex;
-import java.nio.file.Path;
-import java.util.function.Predicate;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.backup.state.LogComparison;
+import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.backup.DeletedRecords;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.remote.RemoteRead;
-import io.rowlock.ports.Scheduler;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.TimestampOffset;
+import io.rowlock.ports.Scheduler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /** The {@link RemoteLogs} of a node that has a bucket. It decides from the manifest in memory. Thread-safe. */
 public final class BucketLogs implements RemoteLogs {
@@ -43,11 +43,18 @@ public final class BucketLogs implements RemoteLogs {
     private final Map<Partition, LeaderCatchUp> catchUps = new ConcurrentHashMap<>();
 
     /** @param isRewriting whether this node is uploading the partition's whole log again */
-    public BucketLogs(BucketContext node, ManifestCache manifests, Predicate<PartitionId> isRewriting, LogEnvironment environment, Path dataDirectory) {
+    public BucketLogs(
+            BucketContext node,
+            ManifestCache manifests,
+            Predicate<PartitionId> isRewriting,
+            LogEnvironment environment,
+            Path dataDirectory) {
         this.node = node;
         this.manifests = manifests;
         this.isRewriting = isRewriting;
-        this.reads = new EvictedReads(node, new BlockCache(environment, dataDirectory, node.config().sizes().cache()));
+        this.reads = new EvictedReads(
+                node,
+                new BlockCache(environment, dataDirectory, node.config().sizes().cache()));
     }
 
     public void start() {
@@ -61,7 +68,8 @@ public final class BucketLogs implements RemoteLogs {
     @Override
     public RemoteRange range(Partition partition, LogSnapshot log) {
         Manifest current = manifests.current();
-        Manifest.Listing listing = (current == null ? manifests.last() : current).listing(partition.key().id());
+        Manifest.Listing listing = (current == null ? manifests.last() : current)
+                .listing(partition.key().id());
         PartitionIndex index = listing.index();
         if (!index.tiered()) {
             // A later manifest may have allowed an eviction.
@@ -69,10 +77,17 @@ public final class BucketLogs implements RemoteLogs {
             return new RemoteRange(known ? log.startOffset() : 0, -1, known, -1, -1, 0, 0);
         }
         LogComparison comparison = new LogComparison(index, log);
-        long start = comparison.tieredStart(DeletedRecords.in(node.image(), partition.key().id()));
+        long start = comparison.tieredStart(
+                DeletedRecords.in(node.image(), partition.key().id()));
         boolean agrees = comparison.logExtendsBucket();
-        return new RemoteRange(start, index.epochs().epochOf(start), true, index.lastChunk() == null ? -1 : index.recordsEnd(), index.epochs().latest(),
-                agrees ? listing.evictableEnd() : 0, agrees && current != null ? index.start() : 0);
+        return new RemoteRange(
+                start,
+                index.epochs().epochOf(start),
+                true,
+                index.lastChunk() == null ? -1 : index.recordsEnd(),
+                index.epochs().latest(),
+                agrees ? listing.evictableEnd() : 0,
+                agrees && current != null ? index.start() : 0);
     }
 
     @Override
@@ -87,12 +102,14 @@ public final class BucketLogs implements RemoteLogs {
             return new RemoteRead.OutOfRange();
         }
         return offset < index.recordsEnd() && index.lastChunk() != null
-                ? reads.read(partition.key().id(), index, offset, log.startOffset(), maxBytes, atLeastOneBatch, committed)
+                ? reads.read(
+                        partition.key().id(), index, offset, log.startOffset(), maxBytes, atLeastOneBatch, committed)
                 : new RemoteRead.Unavailable();
     }
 
     @Override
-    public CompletionStage<Optional<TimestampOffset>> offsetForTimestamp(Partition partition, long timestamp, long localStart) {
+    public CompletionStage<Optional<TimestampOffset>> offsetForTimestamp(
+            Partition partition, long timestamp, long localStart) {
         LogSnapshot log = partition.view().snapshot();
         PartitionIndex index = index(partition);
         if (log == null || !index.tiered() || index.end() < localStart) {
@@ -101,28 +118,40 @@ public final class BucketLogs implements RemoteLogs {
         if (maxTimestamp(partition, localStart) < timestamp) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        ChunkSearch search = new ChunkSearch(node.bucket(), partition.key().id(), range(partition, log).start(), localStart, timestamp);
+        ChunkSearch search = new ChunkSearch(
+                node.bucket(), partition.key().id(), range(partition, log).start(), localStart, timestamp);
         CompletableFuture<Optional<TimestampOffset>> result = new CompletableFuture<>();
-        Scheduler.Timer limit = node.scheduler().schedule(SEARCH_TIMEOUT, () -> result.completeExceptionally(new IOException("the bucket has not responded in time")));
-        node.run(node.config().pools().downloads(), () -> result.isDone() ? Optional.<TimestampOffset>empty() : search.in(index)).whenComplete((found, failure) -> {
-            limit.cancel();
-            if (failure == null) {
-                result.complete(found);
-            } else {
-                result.completeExceptionally(failure);
-            }
-        });
+        Scheduler.Timer limit = node.scheduler()
+                .schedule(
+                        SEARCH_TIMEOUT,
+                        () -> result.completeExceptionally(new IOException("the bucket has not responded in time")));
+        node.run(
+                        node.config().pools().downloads(),
+                        () -> result.isDone() ? Optional.<TimestampOffset>empty() : search.in(index))
+                .whenComplete((found, failure) -> {
+                    limit.cancel();
+                    if (failure == null) {
+                        result.complete(found);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
         return result;
     }
 
     @Override
     public long maxTimestamp(Partition partition, long localStart) {
-        return index(partition).extents().stream().filter(extent -> extent.start() < localStart).mapToLong(Extent::maxTimestamp).max().orElse(-1);
+        return index(partition).extents().stream()
+                .filter(extent -> extent.start() < localStart)
+                .mapToLong(Extent::maxTimestamp)
+                .max()
+                .orElse(-1);
     }
 
     @Override
     public long compactableEnd(Partition partition) {
-        if (!BackupState.in(node.image()).exists() || partition.settings().remote().copyDisabled()) {
+        if (!BackupState.in(node.image()).exists()
+                || partition.settings().remote().copyDisabled()) {
             return Long.MAX_VALUE;
         }
         return isRewriting.test(partition.key().id()) ? 0 : index(partition).end();
@@ -158,7 +187,10 @@ public final class BucketLogs implements RemoteLogs {
         }
         PartitionIndex index = index(partition);
         LinkedTopic link = partition.settings().link();
-        boolean lostMarkers = hasOpenTransactions && log.endOffset() == index.recordsEnd() && index.lastChunk() != null && (link == null || link.state().isFinal());
+        boolean lostMarkers = hasOpenTransactions
+                && log.endOffset() == index.recordsEnd()
+                && index.lastChunk() != null
+                && (link == null || link.state().isFinal());
         return lostMarkers || new LogComparison(index, log).logIsBehind();
     }
 }

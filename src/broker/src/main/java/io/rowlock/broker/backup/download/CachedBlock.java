@@ -1,25 +1,24 @@
 package io.rowlock.broker.backup.download;
 
-import io.rowlock.log.file.SegmentFile;
-import io.rowlock.log.transaction.AbortedTransaction;
-import io.rowlock.log.file.BatchScanner;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.backup.format.ChunkFooter;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.ReadResult;
+import io.rowlock.log.file.BatchFile;
+import io.rowlock.log.file.BatchScanner;
+import io.rowlock.log.file.FileRecords;
+import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
-import io.rowlock.log.file.FileRecords;
-import java.io.IOException;
-import java.util.List;
-import io.rowlock.log.LogEnvironment;
-import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
-import java.nio.file.Path;
-import io.rowlock.log.ReadResult;
 import io.rowlock.protocol.record.RecordBatch;
-import io.rowlock.log.file.BatchFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A downloaded block in a file, from which fetches are served like from a segment. Thread-safe. */
 final class CachedBlock {
@@ -43,7 +42,15 @@ final class CachedBlock {
     private final int lastEpoch;
 
     /** Writes the file, without a sync. */
-    CachedBlock(LogEnvironment environment, Path path, PartitionId partition, long start, ByteBuf batches, ChunkFooter footer, long chunkEnd) throws IOException {
+    CachedBlock(
+            LogEnvironment environment,
+            Path path,
+            PartitionId partition,
+            long start,
+            ByteBuf batches,
+            ChunkFooter footer,
+            long chunkEnd)
+            throws IOException {
         this.partition = partition;
         this.start = start;
         this.size = batches.readableBytes();
@@ -57,8 +64,15 @@ final class CachedBlock {
         }
         this.end = batch.nextOffset();
         this.lastEpoch = batch.partitionLeaderEpoch();
-        this.aborted = footer.aborted().stream().filter(each -> each.lastOffset() >= start && each.firstOffset() < end).toList();
-        this.following = footer.blocks().stream().map(block -> Math.min(block.end(), chunkEnd)).filter(next -> next >= end).distinct().limit(3).toList();
+        this.aborted = footer.aborted().stream()
+                .filter(each -> each.lastOffset() >= start && each.firstOffset() < end)
+                .toList();
+        this.following = footer.blocks().stream()
+                .map(block -> Math.min(block.end(), chunkEnd))
+                .filter(next -> next >= end)
+                .distinct()
+                .limit(3)
+                .toList();
         try (DiskFile target = environment.disk().openOrCreate(path)) {
             target.write(0, batches.nioBuffer());
         }
@@ -71,7 +85,8 @@ final class CachedBlock {
     }
 
     /** Returns null if the block was dropped meanwhile. Blocks on the disk. */
-    ReadResult.@Nullable FetchSlice read(long offset, long localStart, int maxBytes, boolean atLeastOneBatch, boolean committed) throws IOException {
+    ReadResult.@Nullable FetchSlice read(
+            long offset, long localStart, int maxBytes, boolean atLeastOneBatch, boolean committed) throws IOException {
         FileRecords all = file.retain();
         if (all == null) {
             return null;
@@ -103,8 +118,13 @@ final class CachedBlock {
                 return new ReadResult.FetchSlice(FileRecords.empty(), true, 0, List.of());
             }
             long until = next;
-            return new ReadResult.FetchSlice(all.narrow(from, to), true, ReadResult.FetchSlice.ENOUGH,
-                    aborted.stream().filter(each -> committed && each.lastOffset() >= offset && each.firstOffset() < until).toList());
+            return new ReadResult.FetchSlice(
+                    all.narrow(from, to),
+                    true,
+                    ReadResult.FetchSlice.ENOUGH,
+                    aborted.stream()
+                            .filter(each -> committed && each.lastOffset() >= offset && each.firstOffset() < until)
+                            .toList());
         } catch (IOException | RuntimeException e) {
             all.release();
             throw e;

@@ -1,18 +1,18 @@
 package io.rowlock.broker.backup.download;
 
-import io.rowlock.broker.backup.format.Bucket;
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkFooter;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.ExtentTree;
-import java.io.IOException;
-import io.rowlock.protocol.record.InvalidRecordsException;
-import java.util.Optional;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.log.TimestampOffset;
+import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
-import io.rowlock.log.TimestampOffset;
+import java.io.IOException;
+import java.util.Optional;
 
 /** Finds the first record at or after a timestamp in the bucket, among the offsets from {@code start} up to {@code end}. It blocks. */
 record ChunkSearch(Bucket bucket, PartitionId partition, long start, long end, long timestamp) {
@@ -21,11 +21,16 @@ record ChunkSearch(Bucket bucket, PartitionId partition, long start, long end, l
 
     Optional<TimestampOffset> in(PartitionIndex index) throws IOException {
         ExtentTree tree = new ExtentTree(bucket, partition);
-        for (Extent chunk = tree.chunkWithTimestamp(index, start, timestamp); chunk != null && chunk.start() < end; chunk = tree.chunkWithTimestamp(index, chunk.end(), timestamp)) {
+        for (Extent chunk = tree.chunkWithTimestamp(index, start, timestamp);
+                chunk != null && chunk.start() < end;
+                chunk = tree.chunkWithTimestamp(index, chunk.end(), timestamp)) {
             long blockStart = chunk.start();
             for (ChunkFooter.Block block : bucket.readFooter(partition, chunk).blocks()) {
-                boolean candidate = block.end() > start && blockStart < Math.min(end, chunk.end()) && block.maxTimestamp() >= timestamp;
-                Optional<TimestampOffset> found = candidate ? in(bucket.readBlock(partition, chunk, block)) : Optional.empty();
+                boolean candidate = block.end() > start
+                        && blockStart < Math.min(end, chunk.end())
+                        && block.maxTimestamp() >= timestamp;
+                Optional<TimestampOffset> found =
+                        candidate ? in(bucket.readBlock(partition, chunk, block)) : Optional.empty();
                 if (found.isPresent()) {
                     return found;
                 }
@@ -51,7 +56,8 @@ record ChunkSearch(Bucket bucket, PartitionId partition, long start, long end, l
         try (RecordReader records = RecordReader.open(batch, DECOMPRESSED_BYTES_MAX)) {
             while (records.next()) {
                 if (records.offset() >= start && records.offset() < end && records.timestamp() >= timestamp) {
-                    return Optional.of(new TimestampOffset(records.timestamp(), records.offset(), batch.partitionLeaderEpoch()));
+                    return Optional.of(
+                            new TimestampOffset(records.timestamp(), records.offset(), batch.partitionLeaderEpoch()));
                 }
             }
             return Optional.empty();

@@ -1,29 +1,29 @@
 package io.rowlock.broker.backup.download;
 
-import io.rowlock.broker.backup.format.Bucket;
-import io.rowlock.broker.backup.state.BucketContext;
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkFooter;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.ExtentTree;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.partition.remote.RemoteRead;
+import io.rowlock.log.ReadResult;
+import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import io.rowlock.broker.cluster.store.OutageLogger;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.log.ReadResult;
-import io.rowlock.protocol.record.RecordBatch;
-import io.rowlock.broker.partition.remote.RemoteRead;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Serves evicted records from the {@link BlockCache}, and fills it in the background. Thread-safe. */
 final class EvictedReads {
@@ -65,7 +65,10 @@ final class EvictedReads {
                     return true;
                 })
                 .exceptionally(failure -> {
-                    LOG.log(System.Logger.Level.WARNING, "Cannot clean up the cache of evicted records: {0}", OutageLogger.reason(failure));
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "Cannot clean up the cache of evicted records: {0}",
+                            OutageLogger.reason(failure));
                     return false;
                 })
                 .thenCompose(done -> node.pause(UPKEEP_INTERVAL))
@@ -73,13 +76,25 @@ final class EvictedReads {
     }
 
     /** @param offset one that the index has */
-    RemoteRead read(PartitionId partition, PartitionIndex index, long offset, long localStart, int maxBytes, boolean atLeastOneBatch, boolean committed) {
+    RemoteRead read(
+            PartitionId partition,
+            PartitionIndex index,
+            long offset,
+            long localStart,
+            int maxBytes,
+            boolean atLeastOneBatch,
+            boolean committed) {
         CachedBlock block = cache.find(partition, offset);
         ReadResult.FetchSlice slice = null;
         try {
-            slice = block != null && block.belongsTo(index) ? block.read(offset, localStart, maxBytes, atLeastOneBatch, committed) : null;
+            slice = block != null && block.belongsTo(index)
+                    ? block.read(offset, localStart, maxBytes, atLeastOneBatch, committed)
+                    : null;
         } catch (IOException e) {
-            LOG.log(System.Logger.Level.WARNING, "Cannot read a cached block, and downloading it again: {0}", e.getMessage());
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Cannot read a cached block, and downloading it again: {0}",
+                    e.getMessage());
         }
         if (block == null || slice == null) {
             Optional.ofNullable(block).ifPresent(cache::remove);
@@ -95,11 +110,14 @@ final class EvictedReads {
 
     /** Each failed download gives one reader an error, and the next read tries again. */
     private synchronized RemoteRead await(PartitionId partition, PartitionIndex index, long offset) {
-        return failed.remove(new Position(partition, offset)) ? new RemoteRead.Unavailable() : new RemoteRead.Pending(download(partition, index, offset));
+        return failed.remove(new Position(partition, offset))
+                ? new RemoteRead.Unavailable()
+                : new RemoteRead.Pending(download(partition, index, offset));
     }
 
     private synchronized void readAhead(PartitionId partition, PartitionIndex index, long offset) {
-        if (downloads.getOrDefault(partition, Map.of()).size() < DOWNLOADS_PER_PARTITION - 1 && !failed.contains(new Position(partition, offset))) {
+        if (downloads.getOrDefault(partition, Map.of()).size() < DOWNLOADS_PER_PARTITION - 1
+                && !failed.contains(new Position(partition, offset))) {
             download(partition, index, offset);
         }
     }
@@ -143,13 +161,19 @@ final class EvictedReads {
         for (long from = offset; ; ) {
             Extent chunk = tree.chunkAt(index, from);
             if (chunk == null) {
-                throw new IOException("the bucket has no record at or after offset " + offset + " of partition " + partition);
+                throw new IOException(
+                        "the bucket has no record at or after offset " + offset + " of partition " + partition);
             }
             ChunkFooter footer = footer(bucket, partition, chunk);
             ChunkFooter.Block block = Objects.requireNonNull(footer.blockAt(from));
             ByteBuf batches = bucket.readBlock(partition, chunk, block);
             if (batches.isReadable()) {
-                cache.add(partition, Math.min(offset, new RecordBatch(batches, 0).baseOffset()), batches, footer, chunk.end());
+                cache.add(
+                        partition,
+                        Math.min(offset, new RecordBatch(batches, 0).baseOffset()),
+                        batches,
+                        footer,
+                        chunk.end());
                 return true;
             }
             from = chunk.end();

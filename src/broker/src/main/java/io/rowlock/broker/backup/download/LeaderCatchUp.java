@@ -1,33 +1,33 @@
 package io.rowlock.broker.backup.download;
 
-import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.log.producer.ActiveProducer;
-import java.util.ArrayList;
-import io.rowlock.broker.backup.format.Bucket;
-import io.rowlock.broker.backup.state.BucketContext;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkFooter;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.ExtentTree;
-import io.rowlock.broker.partition.fetch.FollowResult;
-import java.io.IOException;
-import java.util.List;
-import io.rowlock.broker.backup.state.LogComparison;
-import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.backup.state.ManifestCache;
-import java.util.Objects;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.broker.partition.fetch.FollowResult;
 import io.rowlock.broker.partition.remote.RemoteConfig;
-import io.netty.buffer.Unpooled;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.transaction.EndTransactionMarker;
+import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Gives an elected replica the records that only the bucket has, before it leads. That happens after a restore, a lost disk or an unclean
@@ -37,7 +37,7 @@ final class LeaderCatchUp {
 
     private static final System.Logger LOG = System.getLogger(LeaderCatchUp.class.getName());
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
- private static final Duration MANIFEST_POLL = Duration.ofMillis(200);
+    private static final Duration MANIFEST_POLL = Duration.ofMillis(200);
 
     private enum Outcome {
         CONTINUE,
@@ -50,7 +50,7 @@ final class LeaderCatchUp {
     private final Partition partition;
     private final PartitionId id;
     private final int leaderEpoch;
- private final boolean behind;
+    private final boolean behind;
     private final OutageLogger outage;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile boolean complete;
@@ -64,7 +64,8 @@ final class LeaderCatchUp {
         this.partition = partition;
         this.id = partition.key().id();
         this.leaderEpoch = leaderEpoch;
-        this.outage = new OutageLogger(node.clock(), LOG, "Downloading partition " + partition + ", which has no leader until then,");
+        this.outage = new OutageLogger(
+                node.clock(), LOG, "Downloading partition " + partition + ", which has no leader until then,");
     }
 
     int leaderEpoch() {
@@ -82,8 +83,12 @@ final class LeaderCatchUp {
     }
 
     private void next() {
-        partition.followerLog().position(leaderEpoch)
-                .thenCompose(position -> position instanceof FollowResult.Continue ? step() : CompletableFuture.completedFuture(Outcome.NOT_ELECTED))
+        partition
+                .followerLog()
+                .position(leaderEpoch)
+                .thenCompose(position -> position instanceof FollowResult.Continue
+                        ? step()
+                        : CompletableFuture.completedFuture(Outcome.NOT_ELECTED))
                 .exceptionallyCompose(failure -> {
                     outage.failed(failure);
                     return node.pause(node.within(RETRY_DELAY)).thenApply(over -> Outcome.CONTINUE);
@@ -115,15 +120,23 @@ final class LeaderCatchUp {
         PartitionIndex index = listing.index();
         LogComparison comparison = new LogComparison(index, log);
         if (!comparison.logIsBehind()) {
-            return log.endOffset() == index.recordsEnd() ? endTransactions(index, log) : CompletableFuture.completedFuture(Outcome.COMPLETE);
+            return log.endOffset() == index.recordsEnd()
+                    ? endTransactions(index, log)
+                    : CompletableFuture.completedFuture(Outcome.COMPLETE);
         }
         if (!announced) {
             announced = true;
-            LOG.log(System.Logger.Level.INFO, "Partition " + partition + " ends at offset " + log.endOffset() + " here, and at " + index.recordsEnd() + " in the bucket. Downloading it before this node leads it.");
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Partition " + partition + " ends at offset " + log.endOffset() + " here, and at "
+                            + index.recordsEnd() + " in the bucket. Downloading it before this node leads it.");
         }
         long from = firstNeeded(listing);
         if (log.endOffset() < from || !comparison.bucketExtendsLog()) {
-            return partition.followerLog().truncateFullyAndStartAt(leaderEpoch, from).thenApply(result -> Outcome.CONTINUE);
+            return partition
+                    .followerLog()
+                    .truncateFullyAndStartAt(leaderEpoch, from)
+                    .thenApply(result -> Outcome.CONTINUE);
         }
         return node.run(node.config().pools().downloads(), () -> download(index, log.endOffset()))
                 .thenCompose(batches -> batches.isReadable()
@@ -139,7 +152,9 @@ final class LeaderCatchUp {
         if (last == null || !index.tiered() || !config.tiered()) {
             return index.start();
         }
-        return config.copyDisabled() ? last.end() : Math.max(index.start(), Math.min(last.start(), listing.evictableEnd()));
+        return config.copyDisabled()
+                ? last.end()
+                : Math.max(index.start(), Math.min(last.start(), listing.evictableEnd()));
     }
 
     /** The batches of one block that end after the offset. Empty if there are no more. */
@@ -147,7 +162,10 @@ final class LeaderCatchUp {
         Bucket bucket = node.bucket();
         ExtentTree tree = new ExtentTree(bucket, id);
         for (Extent chunk = tree.chunkAt(index, offset); chunk != null; chunk = tree.chunkAt(index, chunk.end())) {
-            ByteBuf batches = bucket.readBlock(id, chunk, Objects.requireNonNull(bucket.readFooter(id, chunk).blockAt(offset)));
+            ByteBuf batches = bucket.readBlock(
+                    id,
+                    chunk,
+                    Objects.requireNonNull(bucket.readFooter(id, chunk).blockAt(offset)));
             while (batches.isReadable() && new RecordBatch(batches, batches.readerIndex()).nextOffset() <= offset) {
                 batches.skipBytes(new RecordBatch(batches, batches.readerIndex()).sizeInBytes());
             }
@@ -159,20 +177,26 @@ final class LeaderCatchUp {
     }
 
     private CompletionStage<FollowResult> append(ByteBuf batches, PartitionIndex index) {
-        return partition.followerLog().appendFromLeader(leaderEpoch, batches, index.recordsEnd(), index.start(), Runnable::run);
+        return partition
+                .followerLog()
+                .appendFromLeader(leaderEpoch, batches, index.recordsEnd(), index.start(), Runnable::run);
     }
 
     /** A chunk ends below the last stable offset, so each of its transactions had an outcome. The markers after it are lost. */
     private CompletionStage<Outcome> endTransactions(PartitionIndex index, LogSnapshot log) {
         Extent last = index.lastChunk();
         return partition.localProducers().thenCompose(producers -> {
-            List<ActiveProducer> open = producers.stream().filter(producer -> producer.txnFirstOffset() >= 0).toList();
+            List<ActiveProducer> open = producers.stream()
+                    .filter(producer -> producer.txnFirstOffset() >= 0)
+                    .toList();
             // The source of a link has its own markers for these offsets.
             LinkedTopic link = partition.settings().link();
             if (last == null || open.isEmpty() || (link != null && !link.state().isFinal())) {
                 return CompletableFuture.completedFuture(Outcome.COMPLETE);
             }
-            return node.run(node.config().pools().downloads(), () -> markers(open, node.bucket().readFooter(id, last), log.endOffset()))
+            return node.run(
+                            node.config().pools().downloads(),
+                            () -> markers(open, node.bucket().readFooter(id, last), log.endOffset()))
                     .thenCompose(markers -> append(markers, index))
                     .thenApply(result -> Outcome.CONTINUE);
         });
@@ -182,7 +206,12 @@ final class LeaderCatchUp {
         List<ByteBuf> batches = new ArrayList<>();
         for (ActiveProducer producer : open) {
             boolean commit = !footer.isAborted(producer.producerId(), end);
-            RecordBatch marker = new RecordBatch(new EndTransactionMarker(commit, Math.max(0, producer.coordinatorEpoch())).toBatch(producer.producerId(), producer.epoch(), node.clock().wallMillis()));
+            RecordBatch marker =
+                    new RecordBatch(new EndTransactionMarker(commit, Math.max(0, producer.coordinatorEpoch()))
+                            .toBatch(
+                                    producer.producerId(),
+                                    producer.epoch(),
+                                    node.clock().wallMillis()));
             marker.setBaseOffset(end + batches.size());
             marker.setPartitionLeaderEpoch(leaderEpoch);
             batches.add(marker.buffer());

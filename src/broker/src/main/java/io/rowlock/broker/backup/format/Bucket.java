@@ -1,16 +1,16 @@
 package io.rowlock.broker.backup.format;
 
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.ports.objects.ObjectStore;
+import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import io.rowlock.broker.cluster.backup.ManifestId;
-import io.rowlock.ports.objects.ObjectStore;
-import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.protocol.record.RecordBatch;
-import io.netty.buffer.Unpooled;
-import java.nio.file.NoSuchFileException;
 
 /**
  * Reads and writes the objects of one cluster, and verifies every byte that it returns. Thread-safe. Every call blocks, and throws
@@ -120,7 +120,8 @@ public final class Bucket {
     }
 
     public List<Extent> readPage(PartitionId partition, Extent page) throws IOException {
-        return Encoding.decode(readChecked(keys.extent(partition, page), page.object()), in -> Encoding.readList(Extent::read, in));
+        return Encoding.decode(
+                readChecked(keys.extent(partition, page), page.object()), in -> Encoding.readList(Extent::read, in));
     }
 
     /** @param children consecutive, and of one level */
@@ -144,7 +145,8 @@ public final class Bucket {
 
     /** Returns the block's batches below the chunk's end. */
     public ByteBuf readBlock(PartitionId partition, Extent chunk, ChunkFooter.Block block) throws IOException {
-        ByteBuf batches = Unpooled.wrappedBuffer(readChecked(keys.extent(partition, chunk), block.position(), block.size(), block.crc()));
+        ByteBuf batches = Unpooled.wrappedBuffer(
+                readChecked(keys.extent(partition, chunk), block.position(), block.size(), block.crc()));
         if (block.end() > chunk.end()) {
             int at = 0;
             while (new RecordBatch(batches, at).nextOffset() <= chunk.end()) {

@@ -1,11 +1,11 @@
 package io.rowlock.broker.backup.format;
 
 import io.rowlock.log.transaction.AbortedTransaction;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 
 /**
  * The end of a chunk, which describes the blocks of batches before it.
@@ -29,30 +29,44 @@ public record ChunkFooter(List<Block> blocks, List<AbortedTransaction> aborted, 
 
     /** Whether the producer's transaction that is open at {@code offset} was aborted. */
     public boolean isAborted(long producerId, long offset) {
-        return aborted.stream().anyMatch(each -> each.producerId() == producerId && each.firstOffset() < offset && each.lastOffset() >= offset);
+        return aborted.stream()
+                .anyMatch(each ->
+                        each.producerId() == producerId && each.firstOffset() < offset && each.lastOffset() >= offset);
     }
 
     void write(DataOutputStream out) throws IOException {
-        Encoding.writeList(blocks, (block, to) -> {
-            to.writeInt(block.position());
-            to.writeInt(block.size());
-            to.writeLong(block.end());
-            to.writeLong(block.maxTimestamp());
-            to.writeInt(block.crc());
-        }, out);
-        Encoding.writeList(aborted, (each, to) -> {
-            to.writeLong(each.producerId());
-            to.writeLong(each.firstOffset());
-            to.writeLong(each.lastOffset());
-            to.writeLong(each.lastStableOffset());
-        }, out);
+        Encoding.writeList(
+                blocks,
+                (block, to) -> {
+                    to.writeInt(block.position());
+                    to.writeInt(block.size());
+                    to.writeLong(block.end());
+                    to.writeLong(block.maxTimestamp());
+                    to.writeInt(block.crc());
+                },
+                out);
+        Encoding.writeList(
+                aborted,
+                (each, to) -> {
+                    to.writeLong(each.producerId());
+                    to.writeLong(each.firstOffset());
+                    to.writeLong(each.lastOffset());
+                    to.writeLong(each.lastStableOffset());
+                },
+                out);
         Encoding.writeList(unfinished, (producer, to) -> to.writeLong(producer), out);
     }
 
     static ChunkFooter read(DataInputStream in) throws IOException {
         return new ChunkFooter(
-                Encoding.readList(from -> new Block(from.readInt(), from.readInt(), from.readLong(), from.readLong(), from.readInt()), in),
-                Encoding.readList(from -> new AbortedTransaction(from.readLong(), from.readLong(), from.readLong(), from.readLong()), in),
+                Encoding.readList(
+                        from -> new Block(
+                                from.readInt(), from.readInt(), from.readLong(), from.readLong(), from.readInt()),
+                        in),
+                Encoding.readList(
+                        from -> new AbortedTransaction(
+                                from.readLong(), from.readLong(), from.readLong(), from.readLong()),
+                        in),
                 Encoding.readList(DataInputStream::readLong, in));
     }
 }

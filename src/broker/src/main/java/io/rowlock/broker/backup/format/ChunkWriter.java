@@ -1,22 +1,22 @@
 package io.rowlock.broker.backup.format;
 
-import io.rowlock.log.transaction.AbortedTransaction;
-import java.util.ArrayList;
 import io.netty.buffer.ByteBuf;
-import java.time.Duration;
-import io.rowlock.broker.partition.fetch.FetchedBatches;
-import java.io.IOException;
-import io.rowlock.protocol.record.InvalidRecordsException;
-import io.rowlock.log.epoch.LeaderEpochs;
-import java.util.LinkedHashSet;
-import java.util.List;
+import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.fetch.FetchedBatches;
+import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeSet;
-import io.netty.buffer.Unpooled;
+import java.util.stream.Stream;
 
 /** Collects consecutive blocks of a partition's batches, and uploads them as one chunk. Not thread-safe. */
 public final class ChunkWriter {
@@ -109,10 +109,27 @@ public final class ChunkWriter {
 
     /** Uploads the chunk, and returns the index with it. There must be a block. */
     public PartitionIndex upload(Bucket bucket, PartitionId partition, long generation, long nonce) throws IOException {
-        byte[] footer = Encoding.encode(new ChunkFooter(blocks, List.copyOf(aborted), List.copyOf(unfinished)), ChunkFooter::write);
-        long maxTimestamp = blocks.stream().mapToLong(ChunkFooter.Block::maxTimestamp).max().orElseThrow();
-        Extent chunk = new Extent(0, before.end(), end, size, maxTimestamp, 1, new ObjectId(generation, nonce, size + footer.length, footer.length, Encoding.crc(footer)));
-        bucket.store().put(bucket.keys().extent(partition, chunk), Stream.concat(parts.stream(), Stream.of(footer)).toList());
-        return new PartitionIndex(before.start(), end, before.tiered(), epochs, Stream.concat(before.extents().stream(), Stream.of(chunk)).toList());
+        byte[] footer = Encoding.encode(
+                new ChunkFooter(blocks, List.copyOf(aborted), List.copyOf(unfinished)), ChunkFooter::write);
+        long maxTimestamp =
+                blocks.stream().mapToLong(ChunkFooter.Block::maxTimestamp).max().orElseThrow();
+        Extent chunk = new Extent(
+                0,
+                before.end(),
+                end,
+                size,
+                maxTimestamp,
+                1,
+                new ObjectId(generation, nonce, size + footer.length, footer.length, Encoding.crc(footer)));
+        bucket.store()
+                .put(
+                        bucket.keys().extent(partition, chunk),
+                        Stream.concat(parts.stream(), Stream.of(footer)).toList());
+        return new PartitionIndex(
+                before.start(),
+                end,
+                before.tiered(),
+                epochs,
+                Stream.concat(before.extents().stream(), Stream.of(chunk)).toList());
     }
 }

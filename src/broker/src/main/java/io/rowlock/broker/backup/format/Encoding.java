@@ -1,14 +1,14 @@
 package io.rowlock.broker.backup.format;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.io.IOException;
-import java.util.List;
-import java.io.UncheckedIOException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /** Big-endian fields, and lists with their length. Readers get only bytes whose checksum was verified. */

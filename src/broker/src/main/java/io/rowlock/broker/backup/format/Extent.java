@@ -1,8 +1,8 @@
 package io.rowlock.broker.backup.format;
 
-import java.io.IOException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 
 /**
  * An offset range of a partition in the bucket: a chunk, or a page that lists the extents of the level below.
@@ -34,6 +34,13 @@ public record Extent(int level, long start, long end, long bytes, long maxTimest
     }
 
     static Extent read(DataInputStream in) throws IOException {
-        return new Extent(in.readByte(), in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong(), ObjectId.read(in));
+        return new Extent(
+                in.readByte(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                in.readLong(),
+                ObjectId.read(in));
     }
 }

@@ -1,14 +1,14 @@
 package io.rowlock.broker.backup.format;
 
+import io.rowlock.broker.cluster.image.PartitionId;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.io.IOException;
 import java.util.List;
-import java.util.function.LongSupplier;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.cluster.image.PartitionId;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Searches and changes the {@link PartitionIndex} of one partition. It blocks if it needs a page. Not thread-safe. */
 public final class ExtentTree {
@@ -63,7 +63,10 @@ public final class ExtentTree {
     /** Whether the index leads to the object with this key, whose range begins at {@code start}. */
     public boolean lists(PartitionIndex index, long start, String key) throws IOException {
         for (List<Extent> level = index.extents(); ; ) {
-            Extent extent = level.stream().filter(each -> each.start() <= start && start < each.end()).findFirst().orElse(null);
+            Extent extent = level.stream()
+                    .filter(each -> each.start() <= start && start < each.end())
+                    .findFirst()
+                    .orElse(null);
             if (extent == null) {
                 return false;
             }
@@ -109,7 +112,8 @@ public final class ExtentTree {
             return index;
         }
         List<Extent> extents = new ArrayList<>(index.extents());
-        while (!extents.isEmpty() && (extents.get(0).end() <= offset || !extents.get(0).isChunk())) {
+        while (!extents.isEmpty()
+                && (extents.get(0).end() <= offset || !extents.get(0).isChunk())) {
             Extent first = extents.remove(0);
             if (first.end() > offset) {
                 extents.addAll(0, children(first));
@@ -128,7 +132,12 @@ public final class ExtentTree {
             Extent last = extents.remove(extents.size() - 1);
             if (last.start() < offset && last.isChunk()) {
                 extents.add(last.endingAt(Math.min(offset, last.end())));
-                return new PartitionIndex(index.start(), offset, index.tiered(), index.epochs().truncateFromEnd(Math.min(offset, last.end())), extents);
+                return new PartitionIndex(
+                        index.start(),
+                        offset,
+                        index.tiered(),
+                        index.epochs().truncateFromEnd(Math.min(offset, last.end())),
+                        extents);
             }
             if (last.start() < offset) {
                 extents.addAll(children(last));

@@ -1,16 +1,16 @@
 package io.rowlock.broker.backup.format;
 
-import java.nio.ByteBuffer;
-import java.util.stream.Collectors;
-import java.io.IOException;
 import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
-import java.util.Objects;
 import io.rowlock.broker.cluster.image.PartitionId;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * One recoverable state of a cluster.
@@ -20,7 +20,11 @@ import java.io.DataOutputStream;
  * @param partitions omits those that never had a record
  */
 public record Manifest(
-        String clusterId, ManifestId id, long recoverableAtMillis, Map<String, ObjectId> sections, Map<PartitionId, Listing> partitions) {
+        String clusterId,
+        ManifestId id,
+        long recoverableAtMillis,
+        Map<String, ObjectId> sections,
+        Map<PartitionId, Listing> partitions) {
 
     private static final int FORMAT = 1;
 
@@ -48,13 +52,18 @@ public record Manifest(
     }
 
     public long bytes() {
-        return partitions.values().stream().mapToLong(listing -> listing.index().bytes()).sum();
+        return partitions.values().stream()
+                .mapToLong(listing -> listing.index().bytes())
+                .sum();
     }
 
     /** The fields, followed by their CRC-32C. */
     public byte[] encode() {
         byte[] fields = Encoding.encode(this, Manifest::write);
-        return ByteBuffer.allocate(fields.length + Integer.BYTES).put(fields).putInt(Encoding.crc(fields)).array();
+        return ByteBuffer.allocate(fields.length + Integer.BYTES)
+                .put(fields)
+                .putInt(Encoding.crc(fields))
+                .array();
     }
 
     /** @throws IOException with a message that continues the name of the object */
@@ -71,17 +80,23 @@ public record Manifest(
         out.writeUTF(clusterId);
         out.writeUTF(id.toString());
         out.writeLong(recoverableAtMillis);
-        Encoding.writeList(new TreeMap<>(sections).entrySet(), (section, to) -> {
-            to.writeUTF(section.getKey());
-            section.getValue().write(to);
-        }, out);
-        Encoding.writeList(partitions.entrySet(), (each, to) -> {
-            to.writeLong(each.getKey().topicId().getMostSignificantBits());
-            to.writeLong(each.getKey().topicId().getLeastSignificantBits());
-            to.writeInt(each.getKey().index());
-            each.getValue().index().write(to);
-            to.writeLong(each.getValue().evictableEnd());
-        }, out);
+        Encoding.writeList(
+                new TreeMap<>(sections).entrySet(),
+                (section, to) -> {
+                    to.writeUTF(section.getKey());
+                    section.getValue().write(to);
+                },
+                out);
+        Encoding.writeList(
+                partitions.entrySet(),
+                (each, to) -> {
+                    to.writeLong(each.getKey().topicId().getMostSignificantBits());
+                    to.writeLong(each.getKey().topicId().getLeastSignificantBits());
+                    to.writeInt(each.getKey().index());
+                    each.getValue().index().write(to);
+                    to.writeLong(each.getValue().evictableEnd());
+                },
+                out);
     }
 
     private static Manifest read(DataInputStream in) throws IOException {
@@ -94,10 +109,15 @@ public record Manifest(
                 Objects.requireNonNull(ManifestId.parse(in.readUTF())),
                 in.readLong(),
                 readMap(from -> Map.entry(from.readUTF(), ObjectId.read(from)), in),
-                readMap(from -> Map.entry(new PartitionId(new UUID(from.readLong(), from.readLong()), from.readInt()), new Listing(PartitionIndex.read(from), from.readLong())), in));
+                readMap(
+                        from -> Map.entry(
+                                new PartitionId(new UUID(from.readLong(), from.readLong()), from.readInt()),
+                                new Listing(PartitionIndex.read(from), from.readLong())),
+                        in));
     }
 
-    private static <K, V> Map<K, V> readMap(Encoding.Reader<Map.Entry<K, V>> reader, DataInputStream in) throws IOException {
+    private static <K, V> Map<K, V> readMap(Encoding.Reader<Map.Entry<K, V>> reader, DataInputStream in)
+            throws IOException {
         return Encoding.readList(reader, in).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

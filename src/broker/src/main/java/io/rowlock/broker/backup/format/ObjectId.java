@@ -1,8 +1,8 @@
 package io.rowlock.broker.backup.format;
 
-import java.io.IOException;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
 
 /**
  * Identifies an object, and verifies its last bytes. Those are a chunk's footer, or all of any other object.

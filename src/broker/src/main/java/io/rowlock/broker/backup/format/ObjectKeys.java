@@ -1,17 +1,18 @@
 package io.rowlock.broker.backup.format;
 
-import java.util.Locale;
 import io.rowlock.broker.cluster.backup.ManifestId;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.image.PartitionId;
+import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The keys of one cluster's objects. Each cluster has its own prefix, so a restored cluster cannot change the original's objects. */
 public record ObjectKeys(String clusterId) {
 
-    private static final Pattern EXTENT = Pattern.compile(".*/partitions/([0-9a-f-]{36})-(\\d{1,9})/(\\d{19})-(\\d{1,18})-[0-9a-f]+\\.(?:chunk|page)");
+    private static final Pattern EXTENT = Pattern.compile(
+            ".*/partitions/([0-9a-f-]{36})-(\\d{1,9})/(\\d{19})-(\\d{1,18})-[0-9a-f]+\\.(?:chunk|page)");
     private static final Pattern SECTION = Pattern.compile(".*/sections/[a-z]+-(\\d{1,18})-[0-9a-f]+");
 
     /** What the key of a chunk or a page says. */
@@ -25,7 +26,9 @@ public record ObjectKeys(String clusterId) {
     /** Returns the cluster that a key belongs to, or null. */
     public static @Nullable String clusterOf(String key) {
         int slash = key.indexOf('/');
-        return key.startsWith("cluster-") && slash > 0 ? key.substring("cluster-".length(), slash).replace('.', '_') : null;
+        return key.startsWith("cluster-") && slash > 0
+                ? key.substring("cluster-".length(), slash).replace('.', '_')
+                : null;
     }
 
     public String manifests() {
@@ -53,14 +56,20 @@ public record ObjectKeys(String clusterId) {
     }
 
     public String extent(PartitionId id, Extent extent) {
-        return partition(id) + String.format(Locale.ROOT, "%019d-", extent.start()) + extent.object().suffix() + (extent.isChunk() ? ".chunk" : ".page");
+        return partition(id)
+                + String.format(Locale.ROOT, "%019d-", extent.start())
+                + extent.object().suffix()
+                + (extent.isChunk() ? ".chunk" : ".page");
     }
 
     /** Null for a key that Rowlock has not written. */
     public static @Nullable ExtentKey parseExtent(String key) {
         Matcher parts = EXTENT.matcher(key);
         return parts.matches()
-                ? new ExtentKey(new PartitionId(UUID.fromString(parts.group(1)), Integer.parseInt(parts.group(2))), Long.parseLong(parts.group(3)), Long.parseLong(parts.group(4)))
+                ? new ExtentKey(
+                        new PartitionId(UUID.fromString(parts.group(1)), Integer.parseInt(parts.group(2))),
+                        Long.parseLong(parts.group(3)),
+                        Long.parseLong(parts.group(4)))
                 : null;
     }
 

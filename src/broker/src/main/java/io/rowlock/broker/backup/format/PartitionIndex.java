@@ -1,12 +1,12 @@
 package io.rowlock.broker.backup.format;
 
-import java.io.IOException;
 import io.rowlock.log.epoch.LeaderEpochs;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the bucket has of one partition. Pages replace runs of extents, so its size grows with the logarithm of the chunks. The first
@@ -79,7 +79,11 @@ public record PartitionIndex(long start, long end, boolean tiered, LeaderEpochs 
     }
 
     static PartitionIndex read(DataInputStream in) throws IOException {
-        return new PartitionIndex(in.readLong(), in.readLong(), in.readBoolean(),
-                Objects.requireNonNull(LeaderEpochs.decode(in.readNBytes(in.readInt()))), Encoding.readList(Extent::read, in));
+        return new PartitionIndex(
+                in.readLong(),
+                in.readLong(),
+                in.readBoolean(),
+                Objects.requireNonNull(LeaderEpochs.decode(in.readNBytes(in.readInt()))),
+                Encoding.readList(Extent::read, in));
     }
 }

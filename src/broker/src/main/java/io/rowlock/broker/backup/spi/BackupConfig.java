@@ -1,10 +1,10 @@
 package io.rowlock.broker.backup.spi;
 
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.List;
-import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.ports.WorkerPool;
+import io.rowlock.ports.objects.ObjectStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
 
 /**
  * A node's bucket.
@@ -12,7 +12,13 @@ import io.rowlock.ports.WorkerPool;
  * @param interval between two manifests
  * @param retention how long a manifest, and all that it lists, stays in the bucket
  */
-public record BackupConfig(ObjectStore store, Duration interval, Duration retention, List<BackupSection> sections, Sizes sizes, Pools pools) {
+public record BackupConfig(
+        ObjectStore store,
+        Duration interval,
+        Duration retention,
+        List<BackupSection> sections,
+        Sizes sizes,
+        Pools pools) {
 
     private static final System.Logger LOG = System.getLogger(BackupConfig.class.getName());
 
@@ -30,12 +36,19 @@ public record BackupConfig(ObjectStore store, Duration interval, Duration retent
     }
 
     /** With the default sizes, and pools whose threads end when they are idle. */
-    public static BackupConfig of(ObjectStore store, Duration interval, Duration retention, List<BackupSection> sections) {
-        return new BackupConfig(store, interval, retention, sections, Sizes.DEFAULT,
+    public static BackupConfig of(
+            ObjectStore store, Duration interval, Duration retention, List<BackupSection> sections) {
+        return new BackupConfig(
+                store,
+                interval,
+                retention,
+                sections,
+                Sizes.DEFAULT,
                 new Pools(pool("rowlock-upload", 3), pool("rowlock-download", 8), pool("rowlock-backup", 3)));
     }
 
     private static Executor pool(String name, int threads) {
-        return new WorkerPool(name, threads, thrown -> LOG.log(System.Logger.Level.ERROR, "A task failed on " + name, thrown));
+        return new WorkerPool(
+                name, threads, thrown -> LOG.log(System.Logger.Level.ERROR, "A task failed on " + name, thrown));
     }
 }

@@ -1,7 +1,7 @@
 package io.rowlock.broker.backup.spi;
 
-import java.io.IOException;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import java.io.IOException;
 
 /** A part of the cluster's state besides the records, such as the group offsets. The engine stores it without reading it. */
 public interface BackupSection {

@@ -1,16 +1,16 @@
 package io.rowlock.broker.backup.state;
 
-import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.backup.format.Bucket;
-import io.rowlock.ports.Clock;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.io.IOException;
+import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** The parts of a node that all work with the bucket shares. Thread-safe. */
@@ -29,7 +29,12 @@ public final class BucketContext {
     private final RandomSource random;
     private volatile boolean stopped;
 
-    public BucketContext(BackupConfig config, Supplier<MetadataImage> images, Clock clock, Scheduler scheduler, RandomSource random) {
+    public BucketContext(
+            BackupConfig config,
+            Supplier<MetadataImage> images,
+            Clock clock,
+            Scheduler scheduler,
+            RandomSource random) {
         this.config = config;
         this.store = new MeteredStore(config.store());
         this.images = images;

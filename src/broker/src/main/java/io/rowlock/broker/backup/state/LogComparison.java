@@ -1,8 +1,8 @@
 package io.rowlock.broker.backup.state;
 
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.partition.storage.LogSnapshot;
-import io.rowlock.broker.backup.format.PartitionIndex;
 
 /**
  * Compares a replica's log with the bucket by their leader epochs, as replicas compare their logs. They differ only if committed records
@@ -12,13 +12,16 @@ public record LogComparison(PartitionIndex index, LogSnapshot log) {
 
     /** Whether the log has the bucket's last record, or has deleted it. */
     public boolean logExtendsBucket() {
-        return log.endOffset() >= index.end() && (index.lastChunk() == null ? laterEpochsStart() >= index.end() : agreeAt(index.recordsEnd() - 1));
+        return log.endOffset() >= index.end()
+                && (index.lastChunk() == null ? laterEpochsStart() >= index.end() : agreeAt(index.recordsEnd() - 1));
     }
 
     /** Where the log's records begin that are of later epochs than the bucket's. */
     private long laterEpochsStart() {
         int last = index.epochs().latest();
-        return last < 0 || log.latestEpoch() <= last ? Long.MAX_VALUE : log.epochEnd(last).endOffset();
+        return last < 0 || log.latestEpoch() <= last
+                ? Long.MAX_VALUE
+                : log.epochEnd(last).endOffset();
     }
 
     /** Whether the bucket has later records than the log. Recovery ranks replicas the same way: by epoch, and then by length. */
@@ -53,12 +56,15 @@ public record LogComparison(PartitionIndex index, LogSnapshot log) {
     }
 
     private boolean agreeAt(long offset) {
-        return offset < log.startOffset() || log.epochOf(offset) == index.epochs().epochOf(offset);
+        return offset < log.startOffset()
+                || log.epochOf(offset) == index.epochs().epochOf(offset);
     }
 
     /** The log start of a tiered partition: the bucket's, or a later one from DeleteRecords. At most the local start. */
     public long tieredStart(DeletedRecords deleted) {
-        long epochEnd = index.epochs().endOffsetFor(deleted.leaderEpoch(), Long.MAX_VALUE).endOffset();
+        long epochEnd = index.epochs()
+                .endOffsetFor(deleted.leaderEpoch(), Long.MAX_VALUE)
+                .endOffset();
         long before = epochEnd < 0 ? deleted.beforeOffset() : Math.min(deleted.beforeOffset(), epochEnd);
         return Math.min(log.startOffset(), Math.max(index.start(), before));
     }

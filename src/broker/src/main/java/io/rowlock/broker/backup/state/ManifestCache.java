@@ -1,18 +1,18 @@
 package io.rowlock.broker.backup.state;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.ports.Disk;
-import java.time.Duration;
-import java.io.IOException;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.store.OutageLogger;
-import java.nio.file.Path;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.ports.Disk;
+import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the published manifest, so that no request waits for it. A copy in the data directory lets a restarted node decide without the
@@ -23,13 +23,13 @@ public final class ManifestCache {
     private static final System.Logger LOG = System.getLogger(ManifestCache.class.getName());
     private static final String FILE = "bucket-manifest";
     private static final Duration STARTUP_WAIT = Duration.ofSeconds(8);
- private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     private final BucketContext node;
     private final Disk disk;
     private final Path file;
     private final OutageLogger outage;
- private final long awaitedUntilNanos;
+    private final long awaitedUntilNanos;
     private final AtomicBoolean loading = new AtomicBoolean();
     private volatile Manifest last = Manifest.empty("");
     private volatile String problem = "";
@@ -38,7 +38,7 @@ public final class ManifestCache {
     public ManifestCache(BucketContext node, Disk disk, Path dataDirectory) {
         this.node = node;
         this.disk = disk;
- this.awaitedUntilNanos = node.clock().monotonicNanos() + STARTUP_WAIT.toNanos();
+        this.awaitedUntilNanos = node.clock().monotonicNanos() + STARTUP_WAIT.toNanos();
         this.file = dataDirectory.resolve(FILE);
         this.outage = new OutageLogger(node.clock(), LOG, "Reading the manifest from the bucket");
         try {
@@ -66,7 +66,8 @@ public final class ManifestCache {
      * snapshot, whose logs would look complete. It waits only briefly, because the bucket may be down.
      */
     public boolean isAwaited() {
-        return BackupState.in(node.image()).manifest().number() > last.id().number() + 1 && node.clock().monotonicNanos() - awaitedUntilNanos < 0;
+        return BackupState.in(node.image()).manifest().number() > last.id().number() + 1
+                && node.clock().monotonicNanos() - awaitedUntilNanos < 0;
     }
 
     /** Says why there is no current manifest. */

@@ -1,11 +1,11 @@
 package io.rowlock.broker.backup.state;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.rowlock.broker.metrics.BrokerMetrics;
-import java.io.IOException;
-import java.util.List;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.objects.ObjectStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the requests to a bucket. Thread-safe. */
 public final class MeteredStore implements ObjectStore {
@@ -44,7 +44,8 @@ public final class MeteredStore implements ObjectStore {
     public void put(String key, List<byte[]> parts) throws IOException {
         puts.count(() -> {
             store.put(key, parts);
-            return puts.bytes().addAndGet(parts.stream().mapToLong(part -> part.length).sum());
+            return puts.bytes()
+                    .addAndGet(parts.stream().mapToLong(part -> part.length).sum());
         });
     }
 
@@ -75,8 +76,12 @@ public final class MeteredStore implements ObjectStore {
 
     public void read(MetricSink sink) {
         List<Counters> all = List.of(puts, gets, lists, deletes);
-        all.forEach(each -> sink.value(BrokerMetrics.BUCKET_REQUESTS, each.requests().get(), each.operation()));
-        all.forEach(each -> sink.value(BrokerMetrics.BUCKET_FAILURES, each.failures().get(), each.operation()));
-        List.of(puts, gets).forEach(each -> sink.value(BrokerMetrics.BUCKET_BYTES, each.bytes().get(), each.operation()));
+        all.forEach(each ->
+                sink.value(BrokerMetrics.BUCKET_REQUESTS, each.requests().get(), each.operation()));
+        all.forEach(each ->
+                sink.value(BrokerMetrics.BUCKET_FAILURES, each.failures().get(), each.operation()));
+        List.of(puts, gets)
+                .forEach(each ->
+                        sink.value(BrokerMetrics.BUCKET_BYTES, each.bytes().get(), each.operation()));
     }
 }

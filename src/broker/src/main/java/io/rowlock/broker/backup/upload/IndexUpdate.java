@@ -1,25 +1,25 @@
 package io.rowlock.broker.backup.upload;
 
-import io.rowlock.broker.backup.spi.BackupConfig;
-import io.rowlock.broker.backup.state.BucketContext;
-import java.nio.ByteBuffer;
 import io.rowlock.broker.backup.format.ChunkWriter;
-import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.ExtentTree;
-import java.io.IOException;
-import io.rowlock.broker.backup.state.LogComparison;
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.log.ReadResult;
-import io.rowlock.broker.partition.remote.RemoteConfig;
-import io.rowlock.log.retention.RetentionConfig;
-import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.backup.spi.BackupConfig;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.backup.state.LogComparison;
+import io.rowlock.broker.cluster.backup.DeletedRecords;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.remote.RemoteConfig;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.ReadResult;
+import io.rowlock.log.retention.RetentionConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** One step that brings a partition's index closer to the leader's log. It blocks on the disk and on the bucket. */
 final class IndexUpdate {
@@ -53,17 +53,26 @@ final class IndexUpdate {
         RemoteConfig config = partition.settings().remote();
         PartitionIndex index = truncate(before);
         if (!config.tiered() && !(index.tiered() && keepsEvictedRecords())) {
-            return config.copyDisabled() ? PartitionIndex.EMPTY : tree.dropBefore(index.withTiered(false), log.startOffset());
+            return config.copyDisabled()
+                    ? PartitionIndex.EMPTY
+                    : tree.dropBefore(index.withTiered(false), log.startOffset());
         }
         // Until a topic is tiered, its local start is the log start. Without uploads, retention moves it.
         boolean localStartCounts = !index.tiered() || (config.copyDisabled() && log.startOffset() > index.end());
-        long start = localStartCounts ? log.startOffset() : new LogComparison(index, log).tieredStart(DeletedRecords.in(node.image(), id));
+        long start = localStartCounts
+                ? log.startOffset()
+                : new LogComparison(index, log).tieredStart(DeletedRecords.in(node.image(), id));
         index = applyRetention(tree.dropBefore(index.withTiered(true), start));
         if (index.end() >= log.startOffset()) {
             return index;
         }
-        LOG.log(System.Logger.Level.WARNING, "The bucket lacks offsets " + index.end() + " to " + (log.startOffset() - 1) + " of partition " + partition + ", which the leader no longer has");
-        return index.lastChunk() == null ? PartitionIndex.startingAt(log.startOffset(), true) : index.endingAt(log.startOffset());
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The bucket lacks offsets " + index.end() + " to " + (log.startOffset() - 1) + " of partition "
+                        + partition + ", which the leader no longer has");
+        return index.lastChunk() == null
+                ? PartitionIndex.startingAt(log.startOffset(), true)
+                : index.endingAt(log.startOffset());
     }
 
     /** A restore of PostgreSQL can turn tiering off without an operator's consent. */
@@ -78,11 +87,14 @@ final class IndexUpdate {
             return index;
         }
         if (index.epochs().latest() >= view.leaderEpoch()) {
-            throw new IOException("the bucket has records of leader epoch " + index.epochs().latest() + " that the leader of epoch " + view.leaderEpoch() + " lacks");
+            throw new IOException("the bucket has records of leader epoch "
+                    + index.epochs().latest() + " that the leader of epoch " + view.leaderEpoch() + " lacks");
         }
         long end = comparison.commonEnd();
-        LOG.log(System.Logger.Level.WARNING, "Truncating the backup of partition " + partition + " from offset " + index.end() + " to " + end
-                + ", because the leader has lost those records. Earlier manifests still list them.");
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "Truncating the backup of partition " + partition + " from offset " + index.end() + " to " + end
+                        + ", because the leader has lost those records. Earlier manifests still list them.");
         return tree.truncate(index, end);
     }
 
@@ -91,8 +103,11 @@ final class IndexUpdate {
         PartitionIndex index = before;
         while (retention.deleteEnabled() && !index.extents().isEmpty()) {
             Extent first = index.extents().get(0);
-            boolean expired = retention.millis() != RetentionConfig.UNLIMITED && first.maxTimestamp() >= 0 && node.clock().wallMillis() - first.maxTimestamp() > retention.millis();
-            boolean excess = retention.bytes() != RetentionConfig.UNLIMITED && index.bytes() - first.bytes() >= retention.bytes();
+            boolean expired = retention.millis() != RetentionConfig.UNLIMITED
+                    && first.maxTimestamp() >= 0
+                    && node.clock().wallMillis() - first.maxTimestamp() > retention.millis();
+            boolean excess = retention.bytes() != RetentionConfig.UNLIMITED
+                    && index.bytes() - first.bytes() >= retention.bytes();
             if (!expired && !excess) {
                 break;
             }
@@ -109,11 +124,14 @@ final class IndexUpdate {
         while (more && chunk.size() <= sizes.chunk() - sizes.block() && chunk.blockCount() < BLOCKS_MAX) {
             more = chunk.end() < view.lastStableOffset() && addBlock(chunk, sizes.block());
         }
-        return chunk.blockCount() == 0 ? index : tree.fold(chunk.upload(node.bucket(), id, generation, node.nonce()), generation, node::nonce);
+        return chunk.blockCount() == 0
+                ? index
+                : tree.fold(chunk.upload(node.bucket(), id, generation, node.nonce()), generation, node::nonce);
     }
 
     private boolean addBlock(ChunkWriter chunk, int maxBytes) throws IOException {
-        if (!(log.readCommitted(chunk.end(), view.lastStableOffset(), maxBytes, true) instanceof ReadResult.FetchSlice slice)) {
+        if (!(log.readCommitted(chunk.end(), view.lastStableOffset(), maxBytes, true)
+                instanceof ReadResult.FetchSlice slice)) {
             return false;
         }
         byte[] bytes = new byte[slice.records().sizeInBytes()];
@@ -133,7 +151,9 @@ final class IndexUpdate {
         long local = log.sizeInBytes();
         return partition.settings().compaction() != null
                 && !index.tiered()
-                && (index.bytes() > 2 * local || index.objects() > 64 + 16 * local / node.config().sizes().chunk());
+                && (index.bytes() > 2 * local
+                        || index.objects()
+                                > 64 + 16 * local / node.config().sizes().chunk());
     }
 
     /** Continues a new upload of the whole log, or begins one. */

@@ -1,22 +1,22 @@
 package io.rowlock.broker.backup.upload;
-import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
 
-import io.rowlock.broker.backup.state.BucketContext;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
-import io.rowlock.protocol.ErrorCode;
-import java.io.IOException;
-import io.rowlock.broker.backup.state.LogComparison;
-import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.ObjectId;
+import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.cluster.backup.ManifestId;
-import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.backup.format.ObjectId;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Uploads one partition for one leader epoch. It extends the index of the published manifest, and nothing counts until a later manifest
@@ -108,7 +108,8 @@ final class PartitionUpload {
         if (target < 0 && view.highWatermark() >= view.epochStartOffset()) {
             target = partition.settings().remote().copyDisabled() ? 0 : view.highWatermark();
         }
-        boolean waited = node.clock().monotonicNanos() - flushedAtNanos > node.within(TRANSACTION_WAIT).toNanos();
+        boolean waited = node.clock().monotonicNanos() - flushedAtNanos
+                > node.within(TRANSACTION_WAIT).toNanos();
         if (view.lastStableOffset() >= target || (goal < 0 && waited)) {
             goal = Math.min(target, view.lastStableOffset());
         }
@@ -148,7 +149,8 @@ final class PartitionUpload {
         }
         LogSnapshot log = view.leaderLog();
         double bytesPerOffset = (double) log.sizeInBytes() / Math.max(1, log.endOffset() - log.firstSegmentOffset());
-        return index.end() < goal || pending * bytesPerOffset >= node.config().sizes().chunk();
+        return index.end() < goal
+                || pending * bytesPerOffset >= node.config().sizes().chunk();
     }
 
     /** Returns whether it has changed anything. */
@@ -169,12 +171,14 @@ final class PartitionUpload {
         return accept(before, next, generation, forFlush);
     }
 
-    private Progress advance(IndexUpdate update, Progress before, PartitionView view, long generation) throws IOException {
+    private Progress advance(IndexUpdate update, Progress before, PartitionView view, long generation)
+            throws IOException {
         PartitionIndex index = update.trim(before.index());
         if (needsChunk(index, view)) {
             return new Progress(update.extend(index), before.rewrite());
         }
-        if (partition.settings().remote().copyDisabled() || (before.rewrite() == null && !update.shouldRewrite(index))) {
+        if (partition.settings().remote().copyDisabled()
+                || (before.rewrite() == null && !update.shouldRewrite(index))) {
             return new Progress(index, null);
         }
         synchronized (this) {
@@ -182,7 +186,9 @@ final class PartitionUpload {
         }
         PartitionIndex rewrite = update.rewrite(before.rewrite());
         // It replaces all chunks at once. Replacing some could drop a tombstone, and keep the value before it.
-        return rewrite.end() >= index.end() && !index.tiered() ? new Progress(rewrite, null) : new Progress(index, index.tiered() ? null : rewrite);
+        return rewrite.end() >= index.end() && !index.tiered()
+                ? new Progress(rewrite, null)
+                : new Progress(index, index.tiered() ? null : rewrite);
     }
 
     @SuppressWarnings("ReferenceEquality") // A manifest may have replaced the progress with an equal one.

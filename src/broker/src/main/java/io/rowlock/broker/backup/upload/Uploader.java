@@ -1,22 +1,22 @@
 package io.rowlock.broker.backup.upload;
 
-import java.util.ArrayList;
-import io.rowlock.protocol.message.BackupPartitionsRequest;
-import io.rowlock.protocol.message.BackupPartitionsResponse;
-import java.util.function.BiConsumer;
-import io.rowlock.broker.backup.state.BucketContext;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
-import java.util.Set;
+import io.rowlock.protocol.message.BackupPartitionsRequest;
+import io.rowlock.protocol.message.BackupPartitionsResponse;
 import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 /** Runs the uploads of the partitions that this node leads. An idle partition causes no request. Thread-safe. */
 public final class Uploader {
@@ -46,8 +46,13 @@ public final class Uploader {
             PartitionView view = partition.view();
             if (view.status() == PartitionView.Status.LEADING) {
                 led.add(partition.key().id());
-                action.accept(uploads.compute(partition.key().id(), (id, known) -> known != null && known.isFor(partition, view.leaderEpoch())
-                        ? known : new PartitionUpload(node, manifests, partition, view.leaderEpoch())), view);
+                action.accept(
+                        uploads.compute(
+                                partition.key().id(),
+                                (id, known) -> known != null && known.isFor(partition, view.leaderEpoch())
+                                        ? known
+                                        : new PartitionUpload(node, manifests, partition, view.leaderEpoch())),
+                        view);
             }
         });
         uploads.keySet().retainAll(led);

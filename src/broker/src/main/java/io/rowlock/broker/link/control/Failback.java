@@ -1,10 +1,10 @@
 package io.rowlock.broker.link.control;
 
-import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceRequest;
@@ -75,7 +75,10 @@ record Failback(LinkEnvironment node, LinkClient client) {
     private static Optional<LinkFinding> obstacle(TopicInfo local, TopicOrigin origin, Progress progress) {
         String subject = Findings.topic(local.name());
         if (TieringConfigs.isEnabled(local.configs())) {
-            return Optional.of(Findings.blocking(subject, "a link cannot take over a tiered topic. Save the records that the source lacks, and delete it. The link then copies it again"));
+            return Optional.of(
+                    Findings.blocking(
+                            subject,
+                            "a link cannot take over a tiered topic. Save the records that the source lacks, and delete it. The link then copies it again"));
         }
         if (!progress.all(local, any -> true)) {
             return Optional.of(

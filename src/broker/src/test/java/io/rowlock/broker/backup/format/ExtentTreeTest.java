@@ -3,24 +3,24 @@ package io.rowlock.broker.backup.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.rowlock.protocol.record.CompressionType;
-import java.util.HashSet;
-import java.io.IOException;
-import java.util.List;
 import io.rowlock.broker.cluster.backup.ManifestId;
-import java.util.Map;
-import io.rowlock.testkit.MemoryObjectStore;
-import java.util.Objects;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
-import java.util.Set;
-import org.junit.jupiter.api.Test;
-import java.util.UUID;
+import io.rowlock.testkit.MemoryObjectStore;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,7 +38,13 @@ class ExtentTreeTest {
     private void append(int batches) throws IOException {
         ChunkWriter chunk = new ChunkWriter(index, 0);
         for (int i = 0; i < batches; i++) {
-            chunk.add(ByteBufUtil.getBytes(new RecordBatchBuilder(CompressionType.NONE).baseOffset(chunk.end()).leaderEpoch(1).add(chunk.end(), null, new byte[1]).build()), List.of());
+            chunk.add(
+                    ByteBufUtil.getBytes(new RecordBatchBuilder(CompressionType.NONE)
+                            .baseOffset(chunk.end())
+                            .leaderEpoch(1)
+                            .add(chunk.end(), null, new byte[1])
+                            .build()),
+                    List.of());
         }
         index = tree.fold(chunk.upload(bucket, PARTITION, 1, nonces.incrementAndGet()), 1, nonces::incrementAndGet);
     }
@@ -60,11 +66,15 @@ class ExtentTreeTest {
         }
 
         assertThat(index.extents()).anyMatch(extent -> extent.level() > 0);
-        assertThat(List.of(index.extents().get(0), Objects.requireNonNull(index.lastChunk()))).allMatch(Extent::isChunk);
+        assertThat(List.of(index.extents().get(0), Objects.requireNonNull(index.lastChunk())))
+                .allMatch(Extent::isChunk);
         assertThat(PartitionIndex.decode(index.encode())).isEqualTo(index);
         for (long offset = index.start(); offset < index.end(); offset++) {
             Extent chunk = Objects.requireNonNull(tree.chunkAt(index, offset));
-            ByteBuf block = bucket.readBlock(PARTITION, chunk, Objects.requireNonNull(bucket.readFooter(PARTITION, chunk).blockAt(offset)));
+            ByteBuf block = bucket.readBlock(
+                    PARTITION,
+                    chunk,
+                    Objects.requireNonNull(bucket.readFooter(PARTITION, chunk).blockAt(offset)));
             assertThat(new RecordBatch(block).baseOffset()).isEqualTo(offset);
             assertThat(tree.chunkWithTimestamp(index, offset, offset)).isEqualTo(chunk);
         }
@@ -72,7 +82,12 @@ class ExtentTreeTest {
         tree.forEach(index.extents(), extent -> listed.add(bucket.keys().extent(PARTITION, extent)));
         assertThat(listed).hasSize((int) index.objects());
         for (String key : objects.keys()) {
-            assertThat(tree.lists(index, Objects.requireNonNull(ObjectKeys.parseExtent(key)).start(), key)).as(key).isEqualTo(listed.contains(key));
+            assertThat(tree.lists(
+                            index,
+                            Objects.requireNonNull(ObjectKeys.parseExtent(key)).start(),
+                            key))
+                    .as(key)
+                    .isEqualTo(listed.contains(key));
         }
     }
 
@@ -101,14 +116,17 @@ class ExtentTreeTest {
         for (String key : objects.keys()) {
             for (int position = objects.get(key, 0, 1 << 20).length - 1; position >= 0; position--) {
                 objects.damage(key, position);
-                assertThatThrownBy(() -> readEverything(id)).isInstanceOf(DamagedObjectException.class).hasMessageContaining(key);
+                assertThatThrownBy(() -> readEverything(id))
+                        .isInstanceOf(DamagedObjectException.class)
+                        .hasMessageContaining(key);
                 objects.damage(key, position);
             }
         }
     }
 
     private void readEverything(ManifestId id) throws IOException {
-        Extent chunk = bucket.readManifest(id).listing(PARTITION).index().extents().get(0);
+        Extent chunk =
+                bucket.readManifest(id).listing(PARTITION).index().extents().get(0);
         for (ChunkFooter.Block block : bucket.readFooter(PARTITION, chunk).blocks()) {
             assertThat(bucket.readBlock(PARTITION, chunk, block).isReadable()).isTrue();
         }

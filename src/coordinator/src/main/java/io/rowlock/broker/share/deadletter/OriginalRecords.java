@@ -1,9 +1,9 @@
 package io.rowlock.broker.share.deadletter;
 
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.broker.partition.remote.RemoteRead;
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.share.records.DeadLetter;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.file.BatchScanner;
@@ -20,19 +20,21 @@ final class OriginalRecords {
     private static final long DECOMPRESSED_BYTES_MAX = 128 << 20;
 
     private final Partition partition;
- private final PartitionView view;
+    private final PartitionView view;
     private final List<DeadLetter> letters;
     private final DeadLetterBatch target;
     private boolean full;
 
-    private OriginalRecords(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) { this.partition = partition;
+    private OriginalRecords(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) {
+        this.partition = partition;
         this.view = view;
         this.letters = letters;
         this.target = target;
     }
 
     /** Adds the first letters, as many as fit. A record that has left the log or cannot be decoded gets only headers. */
-    static void copy(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) throws IOException {
+    static void copy(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target)
+            throws IOException {
         OriginalRecords originals = new OriginalRecords(partition, view, letters, target);
         while (originals.nextOffset() != Long.MAX_VALUE) {
             originals.copyNextBatch();
@@ -62,8 +64,7 @@ final class OriginalRecords {
 
     private void copyNextBatch() throws IOException {
         long last = nextOffset();
-        if (read(last) instanceof ReadResult.FetchSlice slice
-                && slice.records().sizeInBytes() > 0) {
+        if (read(last) instanceof ReadResult.FetchSlice slice && slice.records().sizeInBytes() > 0) {
             try {
                 BatchScanner scanner = slice.records().batches();
                 if (scanner.next()) {

@@ -2,13 +2,13 @@ package io.rowlock.broker.cluster.backup;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import java.util.List;
 import java.util.Map;
-import io.rowlock.broker.cluster.image.MetadataImage;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest manifest that the cluster has published.
@@ -18,7 +18,8 @@ import java.util.Set;
  * @param bytes of the records that the manifest lists
  * @param problem why the backup is behind, or empty
  */
-public record BackupState(ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
+public record BackupState(
+        ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
 
     /** The cluster has never had a bucket. */
     public static final BackupState NONE = new BackupState(ManifestId.NONE, 0, -1, 0, "", "");
@@ -31,8 +32,15 @@ public record BackupState(ManifestId manifest, long timeline, long recoverableAt
     private static final int PROBLEM_LENGTH_MAX = 1_000;
 
     private static BackupState decode(@Nullable List<String> row) {
-        return row == null ? NONE : new BackupState(
-                Objects.requireNonNull(ManifestId.parse(row.get(0))), Long.parseLong(row.get(1)), Long.parseLong(row.get(2)), Long.parseLong(row.get(3)), row.get(4), row.get(5));
+        return row == null
+                ? NONE
+                : new BackupState(
+                        Objects.requireNonNull(ManifestId.parse(row.get(0))),
+                        Long.parseLong(row.get(1)),
+                        Long.parseLong(row.get(2)),
+                        Long.parseLong(row.get(3)),
+                        row.get(4),
+                        row.get(5));
     }
 
     public static BackupState in(MetadataImage image) {
@@ -45,13 +53,22 @@ public record BackupState(ManifestId manifest, long timeline, long recoverableAt
     }
 
     public BackupState withProblem(String where, String text) {
-        String shown = text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)).replace('\0', ' ');
+        String shown =
+                text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)).replace('\0', ' ');
         return new BackupState(manifest, timeline, recoverableAtMillis, bytes, where, shown);
     }
 
     /** The value of the entry. */
     public Map<List<String>, List<String>> rows() {
-        return Map.of(KEY, List.of(manifest.toString(), Long.toString(timeline), Long.toString(recoverableAtMillis), Long.toString(bytes), location, problem));
+        return Map.of(
+                KEY,
+                List.of(
+                        manifest.toString(),
+                        Long.toString(timeline),
+                        Long.toString(recoverableAtMillis),
+                        Long.toString(bytes),
+                        location,
+                        problem));
     }
 
     public void storeIn(EntryEditor entries) {

@@ -1,15 +1,15 @@
 package io.rowlock.broker.cluster.backup;
 
-import java.util.Collection;
-import java.util.stream.Collectors;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
-import java.util.List;
-import java.util.Map;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * The records of a tiered partition that DeleteRecords has deleted. A replica stores only its local start, so after a failover the
@@ -24,9 +24,14 @@ public record DeletedRecords(long beforeOffset, int leaderEpoch) {
     /** {@code [topic id, partition] -> [offset, leader epoch]}. */
     public static final EntryKind<Map<PartitionId, DeletedRecords>> STORED = new EntryKind<>(
             "deleted-records",
-            rows -> rows.entrySet().stream().collect(Collectors.toUnmodifiableMap(
-                    row -> new PartitionId(UUID.fromString(row.getKey().get(0)), Integer.parseInt(row.getKey().get(1))),
-                    row -> new DeletedRecords(Long.parseLong(row.getValue().get(0)), Integer.parseInt(row.getValue().get(1))))));
+            rows -> rows.entrySet().stream()
+                    .collect(Collectors.toUnmodifiableMap(
+                            row -> new PartitionId(
+                                    UUID.fromString(row.getKey().get(0)),
+                                    Integer.parseInt(row.getKey().get(1))),
+                            row -> new DeletedRecords(
+                                    Long.parseLong(row.getValue().get(0)),
+                                    Integer.parseInt(row.getValue().get(1))))));
 
     public static DeletedRecords in(MetadataImage image, PartitionId id) {
         return image.entries().get(STORED).getOrDefault(id, NONE);
@@ -34,8 +39,12 @@ public record DeletedRecords(long beforeOffset, int leaderEpoch) {
 
     public void storeIn(EntryEditor entries, PartitionId id) {
         DeletedRecords stored = entries.get(STORED).getOrDefault(id, NONE);
-        if (leaderEpoch > stored.leaderEpoch || (leaderEpoch == stored.leaderEpoch && beforeOffset > stored.beforeOffset)) {
-            entries.update(STORED, Map.of(key(id), List.of(Long.toString(beforeOffset), Integer.toString(leaderEpoch))), Set.of());
+        if (leaderEpoch > stored.leaderEpoch
+                || (leaderEpoch == stored.leaderEpoch && beforeOffset > stored.beforeOffset)) {
+            entries.update(
+                    STORED,
+                    Map.of(key(id), List.of(Long.toString(beforeOffset), Integer.toString(leaderEpoch))),
+                    Set.of());
         }
     }
 

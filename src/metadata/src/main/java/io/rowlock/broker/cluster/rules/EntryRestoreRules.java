@@ -42,7 +42,10 @@ final class EntryRestoreRules {
             AuthenticatingNodes.ANY.name(),
             ClusterSecret.STORED.name(),
             RestoredRights.STORED.name(),
-            CopyHistory.STORED.name(), BackupState.STORED.name(), DeletedRecords.STORED.name(), RestoreOrigin.STORED.name(),
+            CopyHistory.STORED.name(),
+            BackupState.STORED.name(),
+            DeletedRecords.STORED.name(),
+            RestoreOrigin.STORED.name(),
             ProducerIdFloor.STORED.name());
 
     private final MetadataTransaction tx;

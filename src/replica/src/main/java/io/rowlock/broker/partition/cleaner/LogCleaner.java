@@ -205,8 +205,8 @@ public final class LogCleaner implements CompactionJob.Cleaner {
             return null;
         }
         try {
-            CleanableRange range = log.cleanable(
-                    logs.cleanedUntil(partition.key()), stableEnd(partition), clock.wallMillis(), config);
+            CleanableRange range =
+                    log.cleanable(logs.cleanedUntil(partition.key()), stableEnd(partition), clock.wallMillis(), config);
             return range.isDue(config) ? new Candidate(partition, range) : null;
         } catch (CompactionAbortedException e) {
             return null;

@@ -1,11 +1,11 @@
 package io.rowlock.broker.partition.maintenance;
 
-import io.rowlock.broker.partition.remote.RemoteConfig;
-import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.remote.RemoteConfig;
+import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.reporting.RetentionReporter;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.directory.LogDirectory;
@@ -133,15 +133,20 @@ public final class RetentionTask {
         }
 
         /** Only the leader evicts, because a follower's log may have diverged from the bucket. Followers adopt its local start. */
-        private long firstLocalOffset(Partition partition, PartitionView view, LogSnapshot log, ExpiryCheck expiry) throws IOException {
+        private long firstLocalOffset(Partition partition, PartitionView view, LogSnapshot log, ExpiryCheck expiry)
+                throws IOException {
             RemoteConfig config = partition.settings().remote();
             if (view.status() != PartitionView.Status.LEADING) {
-                return log.firstRetainedOffset(RetentionConfig.KEEP_ALL, view.highWatermark(), clock.wallMillis(), expiry);
+                return log.firstRetainedOffset(
+                        RetentionConfig.KEEP_ALL, view.highWatermark(), clock.wallMillis(), expiry);
             }
             RemoteRange remote = partition.remote().range(partition, log);
-            long evictable = config.copyDisabled() ? Long.MAX_VALUE : Math.max(remote.evictableEnd(), log.startOffset());
-            RetentionConfig limits = config.copyDisabled() ? partition.settings().log().retention() : config.local();
-            long first = log.firstRetainedOffset(limits, Math.min(view.highWatermark(), evictable), clock.wallMillis(), expiry);
+            long evictable =
+                    config.copyDisabled() ? Long.MAX_VALUE : Math.max(remote.evictableEnd(), log.startOffset());
+            RetentionConfig limits =
+                    config.copyDisabled() ? partition.settings().log().retention() : config.local();
+            long first = log.firstRetainedOffset(
+                    limits, Math.min(view.highWatermark(), evictable), clock.wallMillis(), expiry);
             long deleted = Math.min(remote.deletedEnd(), view.highWatermark());
             return deleted > log.startOffset() ? Math.max(first, deleted) : first;
         }

@@ -1,12 +1,12 @@
 package io.rowlock.broker.partition.remote;
 
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.TimestampOffset;
+import java.io.IOException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.io.IOException;
-import io.rowlock.broker.partition.storage.LogSnapshot;
-import java.util.Optional;
-import io.rowlock.broker.partition.Partition;
-import io.rowlock.log.TimestampOffset;
 
 /**
  * What partitions need to know about the bucket. No method waits for it. Thread-safe. The defaults are those of a node without a bucket,
@@ -22,12 +22,14 @@ public interface RemoteLogs {
     }
 
     /** Reads whole batches below the local start of a tiered partition. May block on the local disk. */
-    default RemoteRead read(Partition partition, long offset, int maxBytes, boolean atLeastOneBatch, boolean committed) {
+    default RemoteRead read(
+            Partition partition, long offset, int maxBytes, boolean atLeastOneBatch, boolean committed) {
         return new RemoteRead.Unavailable();
     }
 
     /** The first record below {@code localStart} of a tiered partition that is at or after the timestamp. Fails within a few seconds. */
-    default CompletionStage<Optional<TimestampOffset>> offsetForTimestamp(Partition partition, long timestamp, long localStart) {
+    default CompletionStage<Optional<TimestampOffset>> offsetForTimestamp(
+            Partition partition, long timestamp, long localStart) {
         return CompletableFuture.failedFuture(new IOException("this node has no bucket"));
     }
 

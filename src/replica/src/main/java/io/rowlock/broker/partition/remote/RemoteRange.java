@@ -9,4 +9,11 @@ package io.rowlock.broker.partition.remote;
  * @param evictableEnd this replica may evict the records below it
  * @param deletedEnd the records below it are deleted in the bucket, and may be deleted here
  */
-public record RemoteRange(long start, int startEpoch, boolean known, long uploadedEnd, int uploadedEpoch, long evictableEnd, long deletedEnd) {}
+public record RemoteRange(
+        long start,
+        int startEpoch,
+        boolean known,
+        long uploadedEnd,
+        int uploadedEpoch,
+        long evictableEnd,
+        long deletedEnd) {}

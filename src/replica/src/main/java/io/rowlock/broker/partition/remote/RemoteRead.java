@@ -1,7 +1,7 @@
 package io.rowlock.broker.partition.remote;
 
-import java.util.concurrent.CompletionStage;
 import io.rowlock.log.ReadResult;
+import java.util.concurrent.CompletionStage;
 
 /** The result of a read below a tiered partition's local start. */
 public sealed interface RemoteRead {
