@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.rowlock.broker.backup.format.Bucket;
@@ -264,6 +265,25 @@ class BackupScenariosTest {
         advance(5);
 
         assertThat(keys(backup())).containsExactly("a=1");
+    }
+
+    @Test
+    void aRestoredClusterWithTheWrongBucketServesNoEmptyPartition() {
+        start(Map.of());
+        produce("a", "1");
+        advance(3);
+        cluster.nodes.forEach(SimNode::kill);
+        ManifestId restored = BackupState.in(cluster.image()).manifest();
+        world.store.updateEntries(entries -> {
+            new RestoreOrigin("original", restored, true).storeIn(entries);
+            return true;
+        }).toCompletableFuture().join();
+
+        bucket.objects.delete(bucket.objects.keys());
+        loseAllDisks();
+
+        assertThat(send("b", "2").errorCode()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+        assertThat(BackupState.in(cluster.image()).problem()).contains("as it was set for rowlock restore");
     }
 
     @Test

@@ -122,7 +122,7 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
         }
         if (RestoredRights.areInDoubt(metadata.entries())) {
             out.println(
-                    "The original served only super users, because its users and ACLs were unconfirmed. Review them.");
+                    "The original served only super users, because its users and ACLs were unconfirmed. So does this cluster, until you confirm them.");
         }
     }
 

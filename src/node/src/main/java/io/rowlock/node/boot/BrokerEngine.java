@@ -1,5 +1,6 @@
 package io.rowlock.node.boot;
 
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
@@ -107,6 +108,10 @@ public class BrokerEngine implements Engine {
     /** Returns null if the node has no bucket. Sends no request, so a node starts while its bucket is unreachable. */
     private @Nullable BackupConfig openBucket(Context context) {
         BucketSettings bucket = context.settings().bucket();
+        if (bucket == null && RestoreOrigin.needsBucket(context.metadata().image())) {
+            throw new StartupException(ExitCode.CONFIGURATION, "This cluster was restored from a backup, and its nodes have yet to download the records:"
+                    + " set rowlock.object-storage.url as it was set for rowlock restore.");
+        }
         if (bucket == null) {
             return null;
         }

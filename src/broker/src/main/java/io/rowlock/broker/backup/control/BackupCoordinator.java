@@ -1,5 +1,6 @@
 package io.rowlock.broker.backup.control;
 
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.spi.BackupSection;
@@ -118,6 +119,9 @@ public final class BackupCoordinator {
             throw new IOException("the bucket has nothing below "
                     + bucket.keys().root() + ", but tiered topics need their records from there."
                     + " Correct rowlock.object-storage.url, or copy those objects to it");
+        }
+        if (earlier.isEmpty() && RestoreOrigin.needsBucket(image)) {
+            throw new IOException("the bucket has nothing below " + bucket.keys().root() + ". Set rowlock.object-storage.url as it was set for rowlock restore");
         }
         Manifest source = earlier.isEmpty()
                 ? Manifest.empty(image.clusterId())

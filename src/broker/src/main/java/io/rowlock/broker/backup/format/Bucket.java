@@ -50,12 +50,16 @@ public final class Bucket {
         String after = "cluster-";
         while (true) {
             List<String> page = store.list("", after);
-            String cluster = page.isEmpty() ? null : ObjectKeys.clusterOf(page.get(0));
-            if (cluster == null) {
+            if (page.isEmpty() || !page.get(0).startsWith("cluster-")) {
                 return found;
             }
-            found.add(cluster);
-            after = new ObjectKeys(cluster).root() + "~";
+            String key = page.get(0);
+            String cluster = ObjectKeys.clusterOf(key);
+            if (cluster != null && key.startsWith(new ObjectKeys(cluster).root()) && !found.contains(cluster)) {
+                found.add(cluster);
+            }
+            String behindFolder = key.substring(0, key.indexOf('/') + 1) + "~";
+            after = cluster != null && behindFolder.compareTo(key) > 0 ? behindFolder : key;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.backup;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import java.util.List;
@@ -26,6 +27,14 @@ public record RestoreOrigin(String clusterId, ManifestId manifest, boolean finis
                 value.get(0),
                 Objects.requireNonNull(ManifestId.parse(value.get(1))),
                 Boolean.parseBoolean(value.get(2)));
+    }
+
+    /**
+     * Whether the cluster was restored, and some partition may still have its records only in the bucket. A backup is complete only once
+     * every partition has a leader that has downloaded them.
+     */
+    public static boolean needsBucket(MetadataImage image) {
+        return image.entries().get(STORED).filter(origin -> BackupState.in(image).recoverableAtMillis() <= origin.manifest().startedAtMillis()).isPresent();
     }
 
     public void storeIn(EntryEditor entries) {

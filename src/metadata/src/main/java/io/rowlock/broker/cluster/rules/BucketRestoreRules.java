@@ -41,6 +41,9 @@ public final class BucketRestoreRules {
             RestoredRights.STORED.name(),
             CopyHistory.STORED.name()));
 
+    /** Rights that were in doubt stay so until an operator confirms them. */
+    private static final RestoredRights UNCONFIRMED = new RestoredRights(1, 0, 0, 0, true, "");
+
     private BucketRestoreRules() {}
 
     /** Records the chosen backup, so that another run continues with it. */
@@ -58,10 +61,10 @@ public final class BucketRestoreRules {
         tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
 
         TransactionEntries entries = tx.entries();
-        entries.replaceAll(image.entries().replace(OMITTED));
-        LinkDefinition.in(image).values().stream()
-                .filter(link -> link.mode() == LinkDefinition.Mode.RUNNING)
-                .forEach(link -> link.with(LinkDefinition.Mode.PAUSED).storeIn(entries));
+        MetadataEntries kept = image.entries().replace(OMITTED);
+        entries.replaceAll(RestoredRights.areInDoubt(image.entries()) ? UNCONFIRMED.addTo(kept) : kept);
+        // A promoted link would still copy group offsets from its source.
+        LinkDefinition.in(image).values().forEach(link -> link.with(link.mode().followsSource() ? LinkDefinition.Mode.PAUSED : LinkDefinition.Mode.FAILED_OVER).storeIn(entries));
         FeatureRules.raise(entries, new FeatureLevels(Map.of(Feature.OBJECT_STORAGE.featureName(), 1)));
 
         long floor = Math.max(nextProducerId, ProducerIdFloor.of(image)) + RollbackCheck.PRODUCER_IDS_MARGIN;

@@ -56,7 +56,7 @@ class BucketRestoreRulesTest {
                 "link-epoch",
                 row));
 
-        MetadataImage image = restore(new RestoredRights(9, 1, 1, 1, true, "").addTo(entries), 0);
+        MetadataImage image = restore(new RestoredRights(9, 9, 1, 1, true, "").addTo(entries), 0);
 
         assertThat(image.entries().kinds())
                 .containsExactly("acl", "backup", "feature", "producer-id-floor", "restored-from");
@@ -67,10 +67,17 @@ class BucketRestoreRulesTest {
     }
 
     @Test
-    void pausesOnlyTheRunningLinks() {
+    void unconfirmedRightsStayUnconfirmed() {
+        MetadataImage image = restore(new RestoredRights(9, 1, 1, 1, true, "digest").addTo(MetadataEntries.NONE), 0);
+
+        assertThat(RestoredRights.areInDoubt(image.entries())).isTrue();
+    }
+
+    @Test
+    void noLinkCopiesFromItsSource() {
         MetadataEntries entries = MetadataEntries.of(Map.of(
                 "link",
-                Map.of(List.of("a"), List.of("running", "source"), List.of("b"), List.of("failed-over", "source"))));
+                Map.of(List.of("a"), List.of("running", "source"), List.of("b"), List.of("promoted", "source"))));
 
         assertThat(LinkDefinition.in(restore(entries, 0)).values())
                 .extracting(LinkDefinition::mode)
