@@ -2,7 +2,6 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.rowlock.broker.backup.format.Bucket;
@@ -11,6 +10,7 @@ import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ConfigChange;
@@ -274,10 +274,13 @@ class BackupScenariosTest {
         advance(3);
         cluster.nodes.forEach(SimNode::kill);
         ManifestId restored = BackupState.in(cluster.image()).manifest();
-        world.store.updateEntries(entries -> {
-            new RestoreOrigin("original", restored, true).storeIn(entries);
-            return true;
-        }).toCompletableFuture().join();
+        world.store
+                .updateEntries(entries -> {
+                    new RestoreOrigin("original", restored, true).storeIn(entries);
+                    return true;
+                })
+                .toCompletableFuture()
+                .join();
 
         bucket.objects.delete(bucket.objects.keys());
         loseAllDisks();

@@ -1,6 +1,5 @@
 package io.rowlock.node.boot;
 
-import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.agroal.api.AgroalDataSource;
 import io.quarkus.agroal.DataSource;
 import io.rowlock.broker.BrokerHealth;
@@ -11,6 +10,7 @@ import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.link.spi.LinkReportStore;
@@ -109,8 +109,10 @@ public class BrokerEngine implements Engine {
     private @Nullable BackupConfig openBucket(Context context) {
         BucketSettings bucket = context.settings().bucket();
         if (bucket == null && RestoreOrigin.needsBucket(context.metadata().image())) {
-            throw new StartupException(ExitCode.CONFIGURATION, "This cluster was restored from a backup, and its nodes have yet to download the records:"
-                    + " set rowlock.object-storage.url as it was set for rowlock restore.");
+            throw new StartupException(
+                    ExitCode.CONFIGURATION,
+                    "This cluster was restored from a backup, and its nodes have yet to download the records:"
+                            + " set rowlock.object-storage.url as it was set for rowlock restore.");
         }
         if (bucket == null) {
             return null;

@@ -1,6 +1,5 @@
 package io.rowlock.broker.backup.control;
 
-import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.spi.BackupSection;
@@ -9,6 +8,7 @@ import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -121,7 +121,8 @@ public final class BackupCoordinator {
                     + " Correct rowlock.object-storage.url, or copy those objects to it");
         }
         if (earlier.isEmpty() && RestoreOrigin.needsBucket(image)) {
-            throw new IOException("the bucket has nothing below " + bucket.keys().root() + ". Set rowlock.object-storage.url as it was set for rowlock restore");
+            throw new IOException("the bucket has nothing below "
+                    + bucket.keys().root() + ". Set rowlock.object-storage.url as it was set for rowlock restore");
         }
         Manifest source = earlier.isEmpty()
                 ? Manifest.empty(image.clusterId())

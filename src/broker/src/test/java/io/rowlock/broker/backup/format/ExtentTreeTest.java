@@ -111,7 +111,6 @@ class ExtentTreeTest {
         ManifestId id = new ManifestId(1, 2, -3);
         bucket.write(new Manifest("a_b-c", id, 4, Map.of(), Map.of(PARTITION, new Manifest.Listing(index, 0))));
         readEverything(id);
-        
 
         for (String key : objects.keys()) {
             for (int position = objects.get(key, 0, 1 << 20).length - 1; position >= 0; position--) {
@@ -127,7 +126,8 @@ class ExtentTreeTest {
     @Test
     void foreignKeysHideNoCluster() throws IOException {
         append(1);
-        List.of("cluster-0.txt", "cluster-A_B/x", "cluster-a.b-c/~~", "other/x").forEach(key -> objects.put(key, List.of()));
+        List.of("cluster-0.txt", "cluster-A_B/x", "cluster-a.b-c/~~", "other/x")
+                .forEach(key -> objects.put(key, List.of()));
 
         assertThat(Bucket.clusters(objects)).containsExactly("a_b-c");
     }

@@ -1,8 +1,8 @@
 package io.rowlock.broker.cluster.backup;
 
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +34,11 @@ public record RestoreOrigin(String clusterId, ManifestId manifest, boolean finis
      * every partition has a leader that has downloaded them.
      */
     public static boolean needsBucket(MetadataImage image) {
-        return image.entries().get(STORED).filter(origin -> BackupState.in(image).recoverableAtMillis() <= origin.manifest().startedAtMillis()).isPresent();
+        return image.entries()
+                .get(STORED)
+                .filter(origin -> BackupState.in(image).recoverableAtMillis()
+                        <= origin.manifest().startedAtMillis())
+                .isPresent();
     }
 
     public void storeIn(EntryEditor entries) {

@@ -64,7 +64,13 @@ public final class BucketRestoreRules {
         MetadataEntries kept = image.entries().replace(OMITTED);
         entries.replaceAll(RestoredRights.areInDoubt(image.entries()) ? UNCONFIRMED.addTo(kept) : kept);
         // A promoted link would still copy group offsets from its source.
-        LinkDefinition.in(image).values().forEach(link -> link.with(link.mode().followsSource() ? LinkDefinition.Mode.PAUSED : LinkDefinition.Mode.FAILED_OVER).storeIn(entries));
+        LinkDefinition.in(image)
+                .values()
+                .forEach(link -> link.with(
+                                link.mode().followsSource()
+                                        ? LinkDefinition.Mode.PAUSED
+                                        : LinkDefinition.Mode.FAILED_OVER)
+                        .storeIn(entries));
         FeatureRules.raise(entries, new FeatureLevels(Map.of(Feature.OBJECT_STORAGE.featureName(), 1)));
 
         long floor = Math.max(nextProducerId, ProducerIdFloor.of(image)) + RollbackCheck.PRODUCER_IDS_MARGIN;
