@@ -1,6 +1,6 @@
 package io.rowlock.testkit.project;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -13,11 +13,15 @@ public final class RequiredTool {
 
     /** @param advice how to get it, in brackets after its name */
     public static void isThere(boolean found, String tool, String advice) {
+        if (found) {
+            // The benchmarks come here too, and have no JUnit.
+            return;
+        }
         String missing = tool + " is missing (" + advice + ")";
-        if (!found && "true".equals(System.getenv("CI"))) {
+        if ("true".equals(System.getenv("CI"))) {
             throw new AssertionError(missing);
         }
-        assumeTrue(found, missing);
+        abort(missing);
     }
 
     public static boolean isOnPath(String program) {
