@@ -61,6 +61,13 @@ class RestoreDrillTest {
                     .contains("Groups: 2 (queue, sql)", "The cluster is restored");
             assertThat(drill.run("restore", "--from", url).expectSuccess().out())
                     .contains("Nothing was changed");
+            CommandResult withoutBucket = CommandResult.of(
+                    drill.commandLine().stream()
+                            .filter(argument -> !argument.startsWith("-Drowlock.object-storage."))
+                            .toList(),
+                    "");
+            assertThat(withoutBucket.exitCode()).as(withoutBucket.toString()).isEqualTo(2);
+            assertThat(withoutBucket.err()).contains("have yet to download the records");
             drill.start();
 
             assertThat(Clients.readAll(drill, partitions, Map.of())).hasSize(2 * RECORDS);
