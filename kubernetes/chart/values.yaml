@@ -53,6 +53,9 @@ objectStorage:
   backupInterval: ""
   backupRetention: ""
 
+# An existing service account for the nodes' pods, such as one with an AWS role for the bucket. Empty means the namespace's default.
+serviceAccountName: ""
+
 # Whether the nodes run on separate machines: "preferred" or "required".
 antiAffinity: preferred
 nodeSelector: {}

@@ -75,6 +75,18 @@ class ChartTest {
     }
 
     @Test
+    void theNodesCanHaveAServiceAccount() throws IOException {
+        Manifests manifests = render("""
+                postgresql: {mode: embedded}
+                nodes: 1
+                serviceAccountName: backups
+                """);
+
+        assertThat(manifests.nodes().getSpec().getTemplate().getSpec().getServiceAccountName())
+                .isEqualTo("backups");
+    }
+
+    @Test
     void theBucketsKeysComeFromASecret() throws IOException {
         Manifests manifests = render("""
                 postgresql: {mode: embedded}

@@ -5,6 +5,7 @@ import static io.rowlock.node.bucket.ObjectStoreContract.parts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
@@ -15,14 +16,18 @@ import io.rowlock.testkit.port.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -86,6 +91,38 @@ class S3ObjectStoreTest {
             assertThat(request.headers().getFirst("Content-Length")).isEqualTo("3");
             assertThat(request.headers().keySet()).noneMatch(name -> name.matches("(?i).*(checksum|trailer|md5).*"));
         });
+    }
+
+    @Test
+    void aWebIdentityTokenIsExchangedForKeys(@TempDir Path directory) throws IOException {
+        assumeTrue(System.getenv("AWS_ACCESS_KEY_ID") == null, "keys in the environment take precedence");
+        String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
+        Path token = Files.writeString(directory.resolve("token"), "the-token");
+        Map<String, String> properties = Map.of(
+                "aws.webIdentityTokenFile", token.toString(),
+                "aws.roleArn", "arn:aws:iam::123456789012:role/backups",
+                "aws.endpointUrlSts", endpoint,
+                "aws.region", "us-east-1");
+        handler = exchange -> {
+            boolean login = new String(exchange.getRequestBody().readAllBytes(), UTF_8).contains("=the-token");
+            respond(exchange, 200, login ? """
+                    <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult>
+                    <Credentials><AccessKeyId>issued</AccessKeyId><SecretAccessKey>secret</SecretAccessKey>
+                    <SessionToken>the-session</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration></Credentials>
+                    </AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>""" : "");
+        };
+
+        properties.forEach(System::setProperty);
+        try (ObjectStore withRole = ObjectStores.open(new BucketSettings(
+                settings.url(), endpoint, settings.region(), null, null, settings.interval(), settings.retention()))) {
+            withRole.put("key", parts("x"));
+        } finally {
+            properties.keySet().forEach(System::clearProperty);
+        }
+
+        assertThat(requests).extracting(Request::line).containsExactly("POST /", "PUT /bucket/prefix/key");
+        assertThat(requests.get(1).headers().getFirst("Authorization")).contains("Credential=issued/");
+        assertThat(requests.get(1).headers().getFirst("X-Amz-Security-Token")).isEqualTo("the-session");
     }
 
     @Test
