@@ -99,10 +99,14 @@ class S3ObjectStoreTest {
         String endpoint = "http://127.0.0.1:" + server.getAddress().getPort();
         Path token = Files.writeString(directory.resolve("token"), "the-token");
         Map<String, String> properties = Map.of(
-                "aws.webIdentityTokenFile", token.toString(),
-                "aws.roleArn", "arn:aws:iam::123456789012:role/backups",
-                "aws.endpointUrlSts", endpoint,
-                "aws.region", "us-east-1");
+                "aws.webIdentityTokenFile",
+                token.toString(),
+                "aws.roleArn",
+                "arn:aws:iam::123456789012:role/backups",
+                "aws.endpointUrlSts",
+                endpoint,
+                "aws.region",
+                "us-east-1");
         handler = exchange -> {
             boolean login = new String(exchange.getRequestBody().readAllBytes(), UTF_8).contains("=the-token");
             respond(exchange, 200, login ? """
