@@ -56,6 +56,11 @@ public final class LogProducers {
         return producers.boundary();
     }
 
+    /** See {@link ProducerState#encodeBelow}. */
+    public byte[] snapshotBelow(long offset) {
+        return producers.encodeBelow(offset);
+    }
+
     /** The number of producers in the producer state. */
     public int producerCount() {
         return producers.count();

@@ -1,5 +1,6 @@
 package io.rowlock.log;
 
+import org.jspecify.annotations.Nullable;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
@@ -67,7 +68,7 @@ final class LogTruncation {
     }
 
     /** As {@link PartitionLog#truncateFullyAndStartAt}. */
-    void truncateFullyAndStartAt(long offset, LogConfig config) throws IOException {
+    void truncateFullyAndStartAt(long offset, byte @Nullable [] producerSnapshot, LogConfig config) throws IOException {
         // A crash here can leave any prefix of the old log. Deleted segments must not reappear with it.
         removal.renameDeletedSegments();
         lowerCheckpoints(0, 0);
@@ -75,7 +76,7 @@ final class LogTruncation {
         deleteEpochCheckpoint();
         producerStore.deleteSnapshotsAfter(-1);
         sync.onFullTruncation();
-        apply(new SegmentTruncator(environment, directory, config).truncateFully(contents.view(), offset));
+        apply(new SegmentTruncator(environment, directory, config).truncateFully(contents.view(), offset, producerSnapshot));
         contents.setLogStartOffset(offset);
         finish(LeaderEpochs.NONE);
     }

@@ -283,12 +283,17 @@ public final class PartitionLog {
      * @throws TruncationPostponedException if the disk is full
      */
     public void truncateFullyAndStartAt(long offset) throws IOException {
+        truncateFullyAndStartAt(offset, null);
+    }
+
+    /** @param producerSnapshot from {@link LogProducers#snapshotBelow} of another replica, or null to know no producer */
+    public void truncateFullyAndStartAt(long offset, byte @Nullable [] producerSnapshot) throws IOException {
         appender.requireUsableAndNothingStaged();
         removal.requireNotReplacing();
         countTruncation();
         try {
             journal.release();
-            truncation.truncateFullyAndStartAt(offset, appender.config());
+            truncation.truncateFullyAndStartAt(offset, producerSnapshot, appender.config());
         } catch (TruncationPostponedException e) {
             throw e;
         } catch (IOException e) {

@@ -81,6 +81,16 @@ public final class ProducerEntry {
         batches[count++] = last;
     }
 
+    /** Returns an entry with only the batches below the offset, and without a transaction. Null if there is no such batch. */
+    @Nullable
+    ProducerEntry below(long offset) {
+        ProducerEntry earlier = new ProducerEntry(epoch);
+        for (int i = 0; i < count && batches[i].lastOffset() < offset; i++) {
+            earlier.add(batches[i]);
+        }
+        return earlier.count == 0 ? null : earlier;
+    }
+
     /** Returns the cached batch with the same epoch and sequences, or null. */
     @Nullable
     AppendedBatch findDuplicate(short batchEpoch, int firstSequence, int lastSequence) {

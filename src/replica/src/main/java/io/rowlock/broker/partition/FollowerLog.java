@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
@@ -87,7 +88,12 @@ public final class FollowerLog {
      * is durable.
      */
     public CompletionStage<FollowResult> truncateFullyAndStartAt(int leaderEpoch, long leaderLogStart) {
-        return asFollower(leaderEpoch, (follower, result) -> follower.truncateFullyAndStartAt(result, leaderLogStart));
+        return truncateFullyAndStartAt(leaderEpoch, leaderLogStart, null);
+    }
+
+    /** @param producerSnapshot the leader's {@link EvictedProducers}, if it has sent them */
+    public CompletionStage<FollowResult> truncateFullyAndStartAt(int leaderEpoch, long leaderLogStart, byte @Nullable [] producerSnapshot) {
+        return asFollower(leaderEpoch, (follower, result) -> follower.truncateFullyAndStartAt(result, leaderLogStart, producerSnapshot));
     }
 
     private CompletionStage<FollowResult> asFollower(

@@ -161,7 +161,7 @@ final class FollowerRole implements Role {
             runTruncation(
                     done,
                     "cannot restart the log at offset " + first.baseOffset(),
-                    current -> current.truncateFullyAndStartAt(first.baseOffset()),
+                    current -> current.truncateFullyAndStartAt(first.baseOffset(), partition.settings().remote().tiered() ? current.producers().snapshotBelow(first.baseOffset()) : null),
                     () -> write(done, records, leaderOffsets),
                     records::release);
         } else if (first.baseOffset() < end || (!empty && first.firstEpoch() < written.epochOf(end - 1))) {
@@ -272,13 +272,13 @@ final class FollowerRole implements Role {
     }
 
     /** Discards the log and restarts it at the leader's log start offset. */
-    void truncateFullyAndStartAt(CompletableFuture<FollowResult> done, long logStart) {
+    void truncateFullyAndStartAt(CompletableFuture<FollowResult> done, long logStart, byte @Nullable [] producerSnapshot) {
         pending.add(done);
         runTruncation(
                 done,
                 "cannot restart the log at offset " + logStart,
                 current -> {
-                    current.truncateFullyAndStartAt(logStart);
+                    current.truncateFullyAndStartAt(logStart, producerSnapshot);
                     if (logStart < published.get().highWatermark()) {
                         logDataLoss(logStart);
                     }

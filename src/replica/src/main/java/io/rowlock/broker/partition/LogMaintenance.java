@@ -163,7 +163,7 @@ public final class LogMaintenance {
     private void publishLog() {
         PartitionLog current = log.log();
         if (current != null) {
-            published.refreshSnapshot(current);
+            published.refreshSnapshot(partition, current);
         }
     }
 }

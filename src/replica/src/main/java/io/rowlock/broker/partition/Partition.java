@@ -1,5 +1,7 @@
 package io.rowlock.broker.partition;
 
+import java.util.Objects;
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
@@ -227,6 +229,16 @@ public final class Partition {
     /** Whether a client's read at this offset needs the bucket. Any thread. */
     public boolean isEvicted(LogSnapshot local, long offset) {
         return offset < local.startOffset() && settings.remote().tiered();
+    }
+
+    /** Returns null unless this replica has led the tiered partition with a local start of at least this view's. Any thread. */
+    public @Nullable EvictedProducers evictedProducers(PartitionView view) {
+        EvictedProducers known = published.evictedProducers();
+        return known != null && known.leaderEpoch() >= view.leaderEpoch() && known.localStart() >= view.openLog().startOffset() ? known : null;
+    }
+
+    byte[] producerSnapshotBelow(long offset) {
+        return Objects.requireNonNull(log.log()).producers().snapshotBelow(offset);
     }
 
     /** Lets a replica lead that {@link RemoteLogs#holdsBack} has held back. Any thread. */

@@ -1,5 +1,7 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.partition.remote.EvictedProducers;
+import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.PartitionLog;
 import java.util.List;
@@ -16,6 +18,26 @@ final class PublishedView {
     private final List<PartitionListener> writeListeners = new CopyOnWriteArrayList<>();
     private volatile PartitionView view = PartitionView.OPENING;
     private volatile Map<Integer, Long> inSyncFollowers = Map.of();
+    private volatile @Nullable EvictedProducers evictedProducers;
+
+    /** See {@link Partition#evictedProducers}. */
+    @Nullable
+    EvictedProducers evictedProducers() {
+        return evictedProducers;
+    }
+
+    /** Updates the evicted producers first, so that they are never older than a view that another thread has read. */
+    private void set(Partition partition, PartitionView next) {
+        LogSnapshot local = next.snapshot();
+        if (local != null && next.status() == PartitionView.Status.LEADING) {
+            EvictedProducers known = evictedProducers;
+            long start = local.startOffset();
+            if (start > 0 && partition.settings().remote().tiered() && (known == null || known.localStart() != start || known.leaderEpoch() != next.leaderEpoch())) {
+                evictedProducers = new EvictedProducers(next.leaderEpoch(), start, partition.producerSnapshotBelow(start));
+            }
+        }
+        view = next;
+    }
 
     PartitionView get() {
         return view;
@@ -48,7 +70,7 @@ final class PublishedView {
 
     /** Publishes a view and notifies all listeners. */
     void publish(Partition partition, PartitionView next) {
-        view = next;
+        set(partition, next);
         notifyListeners(listeners, partition);
         notifyListeners(writeListeners, partition);
     }
@@ -59,7 +81,7 @@ final class PublishedView {
      */
     void publishToFollowers(Partition partition, PartitionView next) {
         PartitionView before = view;
-        view = next;
+        set(partition, next);
         if (before.endOffset() != next.endOffset()) {
             notifyListeners(writeListeners, partition);
         }
@@ -72,10 +94,10 @@ final class PublishedView {
     }
 
     /** Replaces the log snapshot without notifying listeners. Does nothing if the log is not served. */
-    void refreshSnapshot(PartitionLog log) {
+    void refreshSnapshot(Partition partition, PartitionLog log) {
         PartitionView before = view;
         if (before.snapshot() != null) {
-            view = before.with(new LogSnapshot(log));
+            set(partition, before.with(new LogSnapshot(log)));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.replication;
 
+import org.jspecify.annotations.Nullable;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.log.epoch.EpochEnd;
@@ -23,8 +24,13 @@ sealed interface FetchPartitionResult {
     /** The logs diverge at or before {@code end}. */
     record Diverged(PartitionId partition, EpochEnd end) implements FetchPartitionResult {}
 
-    /** The fetch offset is outside the leader's log. */
-    record OutOfRange(PartitionId partition, long logStartOffset) implements FetchPartitionResult {}
+    /**
+     * The fetch offset is outside the leader's log.
+     *
+     * @param producerSnapshot null unless the partition is tiered
+     */
+    @SuppressWarnings("ArrayRecordComponent") // The bytes are only passed on.
+    record OutOfRange(PartitionId partition, long logStartOffset, byte @Nullable [] producerSnapshot) implements FetchPartitionResult {}
 
     record Failed(PartitionId partition, ErrorCode error) implements FetchPartitionResult {}
 }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.replication;
 
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.fetch.FetchPosition;
@@ -365,7 +366,7 @@ final class FetcherSession {
             return !current
                     ? null
                     : error == ErrorCode.OFFSET_OUT_OF_RANGE
-                            ? new FetchPartitionResult.OutOfRange(id, data.logStartOffset())
+                            ? new FetchPartitionResult.OutOfRange(id, data.logStartOffset(), records == null || !records.isReadable() ? null : ByteBufUtil.getBytes(records))
                             : new FetchPartitionResult.Failed(id, error);
         }
         if (data.divergingEpoch().epoch() >= 0) {

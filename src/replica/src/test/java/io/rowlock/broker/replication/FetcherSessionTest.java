@@ -291,7 +291,7 @@ class FetcherSessionTest {
                         data(2, 0).setErrorCode(ErrorCode.FENCED_LEADER_EPOCH.code())))
                 .containsExactly(
                         new FetchPartitionResult.Diverged(id(0), new EpochEnd(4, 2)),
-                        new FetchPartitionResult.OutOfRange(id(1), 1),
+                        new FetchPartitionResult.OutOfRange(id(1), 1, null),
                         new FetchPartitionResult.Failed(id(2), ErrorCode.FENCED_LEADER_EPOCH));
         now += LINGER_NANOS;
         assertWaits();

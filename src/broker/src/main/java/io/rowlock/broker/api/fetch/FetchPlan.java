@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
@@ -122,7 +123,7 @@ final class FetchPlan {
         }
         EpochDivergence divergence = EpochDivergence.of(log, target.fetchOffset(), target.lastFetchedEpoch());
         if (divergence instanceof EpochDivergence.OutOfRange) {
-            return outOfRange(target, view, log, limits);
+            return outOfRange(target, partition, view, limits, taken);
         }
         return divergence instanceof EpochDivergence.Diverges diverges
                 ? found(target, view, limits, diverges.end(), null, false, ReadReplicaSelector.NONE)
@@ -148,19 +149,26 @@ final class FetchPlan {
 
     /** A follower also receives the offsets that it needs to reset its log. */
     private static PartitionFetchResult outOfRange(
-            CachedPartition target, PartitionView view, LogSnapshot log, FetchLimits limits) {
-        return limits.forReplica()
-                ? new PartitionFetchResult(
-                        target,
-                        ErrorCode.OFFSET_OUT_OF_RANGE,
-                        view.highWatermark(),
-                        view.lastStableOffset(),
-                        log.startOffset(),
-                        null,
-                        null,
-                        false,
-                        ReadReplicaSelector.NONE)
-                : PartitionFetchResult.failed(target, ErrorCode.OFFSET_OUT_OF_RANGE);
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+        if (!limits.forReplica()) {
+            return PartitionFetchResult.failed(target, ErrorCode.OFFSET_OUT_OF_RANGE);
+        }
+        EvictedProducers evicted = partition.evictedProducers(view);
+        if (evicted != null && taken > 0 && taken >= limits.maxBytes()) {
+            // The response is full, and the follower must not restart without them. It retries.
+            return PartitionFetchResult.failed(target, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
+        return new PartitionFetchResult(
+                target,
+                ErrorCode.OFFSET_OUT_OF_RANGE,
+                view.highWatermark(),
+                view.lastStableOffset(),
+                evicted == null ? view.openLog().startOffset() : evicted.localStart(),
+                null,
+                null,
+                false,
+                ReadReplicaSelector.NONE,
+                evicted);
     }
 
     private static PartitionFetchResult read(
@@ -189,7 +197,7 @@ final class FetchPlan {
                             slice,
                             slice.records().sizeInBytes() == 0,
                             ReadReplicaSelector.NONE)
-                    : afterLogStartMoved(target, partition, view, limits);
+                    : afterLogStartMoved(target, partition, view, limits, taken);
         } catch (IOException | RuntimeException e) {
             return unreadable(target, partition, limits, e);
         }
@@ -197,9 +205,9 @@ final class FetchPlan {
 
     /** The segment was removed during the read. If it was evicted, the next plan finds the records in the bucket. */
     private static PartitionFetchResult afterLogStartMoved(
-            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits) {
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
         if (limits.forReplica() || !partition.settings().remote().tiered()) {
-            return outOfRange(target, view, view.openLog(), limits);
+            return outOfRange(target, partition, view, limits, taken);
         }
         target.changed(partition);
         return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
@@ -269,7 +277,7 @@ final class FetchPlan {
                 diverging,
                 slice,
                 noRoom,
-                preferredReadReplica);
+                preferredReadReplica, null);
     }
 
     List<PartitionFetchResult> results() {

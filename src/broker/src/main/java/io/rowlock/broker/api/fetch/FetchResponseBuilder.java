@@ -124,8 +124,6 @@ final class FetchResponseBuilder {
     }
 
     private PartitionData data(PartitionFetchResult result) {
-        Records records =
-                result.slice() == null ? BufferRecords.EMPTY : result.slice().records();
         PartitionData data = new PartitionData()
                 .setPartitionIndex(result.target().index())
                 .setErrorCode(result.error().code())
@@ -134,7 +132,7 @@ final class FetchResponseBuilder {
                 .setLogStartOffset(result.logStartOffset())
                 .setAbortedTransactions(hasAbortedList(result.error()) ? abortedList(result) : null)
                 .setPreferredReadReplica(result.preferredReadReplica())
-                .setRecords(records);
+                .setRecords(result.records());
         if (result.diverging() != null) {
             data.setDivergingEpoch(new EpochEndOffset()
                     .setEpoch(result.diverging().epoch())

@@ -1,5 +1,9 @@
 package io.rowlock.broker.api.fetch;
 
+import io.rowlock.protocol.Records;
+import io.rowlock.protocol.BufferRecords;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.transaction.AbortedTransaction;
@@ -16,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param noRoom whether records exist that did not fit into the response
  * @param preferredReadReplica the node that the consumer should use instead (KIP-392), or
  *     {@link ReadReplicaSelector#NONE}
+ * @param evictedProducers for a follower that must restart its log, sent in place of records; or null
  */
 record PartitionFetchResult(
         CachedPartition target,
@@ -26,10 +31,11 @@ record PartitionFetchResult(
         @Nullable EpochEnd diverging,
         @Nullable FetchSlice slice,
         boolean noRoom,
-        int preferredReadReplica) {
+        int preferredReadReplica,
+        @Nullable EvictedProducers evictedProducers) {
 
     static PartitionFetchResult failed(CachedPartition target, ErrorCode error) {
-        return new PartitionFetchResult(target, error, -1, -1, -1, null, null, false, ReadReplicaSelector.NONE);
+        return new PartitionFetchResult(target, error, -1, -1, -1, null, null, false, ReadReplicaSelector.NONE, null);
     }
 
     /** Whether to respond immediately, without waiting for records. */
@@ -53,7 +59,14 @@ record PartitionFetchResult(
     }
 
     int bytes() {
-        return slice == null ? 0 : slice.records().sizeInBytes();
+        return records().sizeInBytes();
+    }
+
+    Records records() {
+        if (evictedProducers != null) {
+            return new BufferRecords(Unpooled.wrappedBuffer(evictedProducers.snapshot()));
+        }
+        return slice == null ? BufferRecords.EMPTY : slice.records();
     }
 
     List<AbortedTransaction> aborted() {
