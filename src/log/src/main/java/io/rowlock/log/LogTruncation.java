@@ -1,6 +1,5 @@
 package io.rowlock.log;
 
-import org.jspecify.annotations.Nullable;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
@@ -13,6 +12,7 @@ import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Truncates a log, and brings its producer state and leader epochs in line. Confined to the owner thread. Requires that
@@ -72,11 +72,12 @@ final class LogTruncation {
         // A crash here can leave any prefix of the old log. Deleted segments must not reappear with it.
         removal.renameDeletedSegments();
         lowerCheckpoints(0, 0);
+        replaceEvictedProducers(producerSnapshot, offset);
         TruncationMarker.create(disk, directory);
         deleteEpochCheckpoint();
         producerStore.deleteSnapshotsAfter(-1);
         sync.onFullTruncation();
-        apply(new SegmentTruncator(environment, directory, config).truncateFully(contents.view(), offset, producerSnapshot));
+        apply(new SegmentTruncator(environment, directory, config).truncateFully(contents.view(), offset));
         contents.setLogStartOffset(offset);
         finish(LeaderEpochs.NONE);
     }
@@ -95,6 +96,18 @@ final class LogTruncation {
     private void lowerCheckpoints(long recoveryPoint, long logStart) throws IOException {
         try {
             recoveryPoints.lowerTo(recoveryPoint, logStart);
+        } catch (DiskFullException e) {
+            throw new TruncationPostponedException(directory, e);
+        }
+    }
+
+    private void replaceEvictedProducers(byte @Nullable [] snapshot, long offset) throws IOException {
+        try {
+            if (snapshot == null) {
+                producerStore.evicted().delete();
+            } else {
+                producerStore.evicted().replace(snapshot, offset);
+            }
         } catch (DiskFullException e) {
             throw new TruncationPostponedException(directory, e);
         }

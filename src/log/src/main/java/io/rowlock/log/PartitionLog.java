@@ -301,6 +301,14 @@ public final class PartitionLog {
         }
     }
 
+    /**
+     * Durably stores a {@link LogProducers#snapshotBelow} of the next log start offset. Does nothing if the log has been closed, or
+     * truncated since it had that count. Any thread; blocks on the disk.
+     */
+    public void saveEvictedProducers(byte[] snapshot, long offset, long atTruncationCount) throws IOException {
+        producerStore.evicted().advance(snapshot, offset, () -> truncationCount == atTruncationCount);
+    }
+
     // Only the owner writes it.
     @SuppressWarnings("NonAtomicVolatileUpdate")
     private void countTruncation() {
@@ -337,6 +345,7 @@ public final class PartitionLog {
     }
 
     private void releaseFiles() throws IOException {
+        producerStore.evicted().close();
         journal.onClose();
         // The caller may delete the directory next.
         removal.abandon();

@@ -1,7 +1,5 @@
 package io.rowlock.log;
 
-import io.rowlock.log.file.LogFiles;
-import java.nio.ByteBuffer;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.recovery.LogRecovery;
@@ -153,18 +151,10 @@ final class SegmentTruncator {
     }
 
     /** Replaces all segments with an empty one at {@code offset}. */
-    Result truncateFully(LogView view, long offset, byte @Nullable [] producerSnapshot) throws IOException {
+    Result truncateFully(LogView view, long offset) throws IOException {
         deleteFrom(view, 0);
         // Otherwise a crash could bring back an old segment that overlaps the new one.
         disk.syncDirectory(directory);
-        if (producerSnapshot != null) {
-            // No batch can rebuild it, so it must be durable before its segment exists.
-            try (DiskFile file = disk.openOrCreate(LogFiles.snapshot(directory, offset))) {
-                file.write(0, ByteBuffer.wrap(producerSnapshot));
-                file.sync();
-            }
-            disk.syncDirectory(directory);
-        }
         ActiveSegment active = new ActiveSegment(environment, directory, offset);
         active.initializeFiles();
         disk.syncDirectory(directory);

@@ -45,6 +45,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single events in the life of a backup, in a simulated cluster without other faults. */
 class BackupScenariosTest {
@@ -125,6 +127,61 @@ class BackupScenariosTest {
         advance(5);
         produce("b", "2");
         assertThat(keys(local())).containsExactly("a=1", "b=2");
+    }
+
+    @Test
+    void aNewReplicaRecognizesTheRetryOfAnEvictedBatch() {
+        start(BackupSimulation.TIERED);
+        cluster.node(2).replaceDisk();
+        cluster.node(3).kill();
+        advance(8);
+        evictAnIdempotentBatch();
+        cluster.node(2).start();
+        advance(5);
+        cluster.node(2).losePower();
+        cluster.node(2).start();
+        advance(5);
+
+        cluster.node(1).kill();
+        advance(8);
+
+        assertThat(leader().leader()).isEqualTo(2);
+        assertRetryIsRecognized();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60, 480})
+    void theRetryOfAnEvictedBatchIsRecognizedAfterAPowerLoss(int millisAfterEviction) {
+        start(BackupSimulation.TIERED);
+        evictAnIdempotentBatch();
+        world.scheduler.advance(Duration.ofMillis(millisAfterEviction));
+
+        cluster.nodes.forEach(SimNode::losePower);
+        cluster.nodes.forEach(SimNode::start);
+        advance(10);
+
+        assertRetryIsRecognized();
+    }
+
+    private void evictAnIdempotentBatch() {
+        assertThat(send(idempotentBatch()).errorCode()).isZero();
+        while (leader().leaderLog().startOffset() == 0) {
+            world.scheduler.advance(Duration.ofMillis(20));
+        }
+    }
+
+    private void assertRetryIsRecognized() {
+        ProduceResponse.PartitionProduceResponse retry = send(idempotentBatch());
+        assertThat(retry.errorCode()).isZero();
+        assertThat(retry.baseOffset()).isZero();
+        assertThat(leader().endOffset()).isEqualTo(1);
+    }
+
+    private ByteBuf idempotentBatch() {
+        return new RecordBatchBuilder(CompressionType.NONE)
+                .producer(7, (short) 0, 0)
+                .add(world.clock.wallMillis(), null, new byte[1])
+                .build();
     }
 
     @Test
@@ -410,12 +467,15 @@ class BackupScenariosTest {
     }
 
     private ProduceResponse.PartitionProduceResponse send(String key, @Nullable String value) {
-        ByteBuf batch = new RecordBatchBuilder(CompressionType.NONE)
+        return send(new RecordBatchBuilder(CompressionType.NONE)
                 .add(
                         world.clock.wallMillis(),
                         key.getBytes(StandardCharsets.UTF_8),
                         value == null ? null : value.getBytes(StandardCharsets.UTF_8))
-                .build();
+                .build());
+    }
+
+    private ProduceResponse.PartitionProduceResponse send(ByteBuf batch) {
         ProduceRequest request = new ProduceRequest()
                 .setAcks((short) -1)
                 .setTimeoutMs(2_000)

@@ -29,6 +29,7 @@ public final class LogFormats {
     /** File names in a partition's directory. */
     public static final String EPOCHS = LogFiles.EPOCHS;
 
+    public static final String EVICTED_PRODUCERS = LogFiles.EVICTED_PRODUCERS;
     public static final String METADATA = LogFiles.METADATA;
     public static final String SYNC_FAILED = LogFiles.SYNC_FAILED;
     public static final String TRUNCATING = LogFiles.TRUNCATING;

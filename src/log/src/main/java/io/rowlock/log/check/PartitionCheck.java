@@ -206,6 +206,7 @@ final class PartitionCheck {
 
     private static boolean isKnown(String name) {
         return name.equals(LogFormats.EPOCHS)
+                || name.equals(LogFormats.EVICTED_PRODUCERS)
                 || name.equals(LogFormats.METADATA)
                 || LogFormats.offsetOf(name, LogFormats.LOG) >= 0
                 || LogFormats.offsetOf(name, LogFormats.INDEX) >= 0

@@ -426,6 +426,18 @@ public final class LogDirectory implements AutoCloseable {
         spare.useIfFull(checkpoints.logStarts()::write);
     }
 
+    /** As {@link PartitionLog#saveEvictedProducers}. It precedes an eviction, so on a full disk it uses the {@link SpareSpace}. */
+    public void saveEvictedProducers(PartitionLog log, byte[] snapshot, long offset, long truncationCount)
+            throws IOException {
+        try {
+            log.saveEvictedProducers(snapshot, offset, truncationCount);
+        } catch (DiskFullException e) {
+            synchronized (this) {
+                spare.useIfFull(() -> log.saveEvictedProducers(snapshot, offset, truncationCount));
+            }
+        }
+    }
+
     /** Durably lowers the checkpoints to these offsets. One call prepares the truncation of many logs. */
     public void lowerCheckpoints(Map<TopicPartition, Long> offsets) throws IOException {
         lowerCheckpoints(offsets, offsets);

@@ -14,6 +14,7 @@ public final class LogFiles {
     public static final String TRANSACTION_INDEX = ".txnindex";
     public static final String SNAPSHOT = ".snapshot";
     public static final String EPOCHS = "leader-epoch-checkpoint";
+    public static final String EVICTED_PRODUCERS = "evicted-producers";
     public static final String METADATA = "partition.metadata";
     /** An empty file that records a failed sync. See {@link SyncFailureMarker}. */
     public static final String SYNC_FAILED = "sync-failed";

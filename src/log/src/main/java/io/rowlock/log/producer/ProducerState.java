@@ -316,14 +316,7 @@ public final class ProducerState {
 
     /** Returns a snapshot of the cached batches below the offset. A log that starts there needs it to recognize their retries. */
     public byte[] encodeBelow(long offset) {
-        Map<Long, ProducerEntry> below = new LinkedHashMap<>();
-        producers.forEach((id, entry) -> {
-            ProducerEntry earlier = entry.below(offset);
-            if (earlier != null) {
-                below.put(id, earlier);
-            }
-        });
-        return ProducerSnapshot.encode(below, List.of(), null);
+        return ProducerSnapshot.encode(EvictedProducersFile.below(producers, offset), List.of(), null);
     }
 
     /** Replaces the state with a snapshot. */

@@ -30,10 +30,16 @@ public final class ProducerStateStore {
 
     private final Disk disk;
     private final Path directory;
+    private final EvictedProducersFile evicted;
 
     public ProducerStateStore(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
+        this.evicted = new EvictedProducersFile(disk, directory);
+    }
+
+    public EvictedProducersFile evicted() {
+        return evicted;
     }
 
     /**
@@ -45,15 +51,23 @@ public final class ProducerStateStore {
         long first = view.segmentBaseOffset(0);
         long from = first;
         boolean deleted = false;
-        for (long offset : snapshotOffsets()) {
-            ProducerSnapshot.Content snapshot = offset >= first && offset <= view.logEndOffset() ? read(offset) : null;
+        List<String> names = disk.list(directory);
+        evicted.onListing(names);
+        ProducerSnapshot.Content snapshot = null;
+        for (long offset : snapshotOffsets(names)) {
+            snapshot = offset >= first && offset <= view.logEndOffset() ? read(offset) : null;
             if (snapshot != null) {
-                state.load(snapshot);
                 from = offset;
                 break;
             }
             disk.deleteIfExists(LogFiles.snapshot(directory, offset));
             deleted = true;
+        }
+        if (snapshot == null) {
+            snapshot = evicted.readBelow(first);
+        }
+        if (snapshot != null) {
+            state.load(snapshot);
         }
         replay(view, from, view.logEndOffset(), state, nowMillis, aborted -> {});
         return deleted;
@@ -97,10 +111,14 @@ public final class ProducerStateStore {
                         .toList();
     }
 
-    /** The newest first. */
     private List<Long> snapshotOffsets() throws IOException {
+        return snapshotOffsets(disk.list(directory));
+    }
+
+    /** The newest first. */
+    private static List<Long> snapshotOffsets(List<String> names) {
         List<Long> offsets = new ArrayList<>();
-        for (String name : disk.list(directory)) {
+        for (String name : names) {
             long offset = LogFiles.offsetOf(name, LogFiles.SNAPSHOT);
             if (offset >= 0) {
                 offsets.add(offset);

@@ -1,11 +1,11 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
 import io.rowlock.broker.partition.fetch.FollowResult;
 import io.rowlock.broker.partition.fetch.LeaderOffsets;
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.epoch.EpochEnd;
 import java.util.Objects;
@@ -92,8 +92,11 @@ public final class FollowerLog {
     }
 
     /** @param producerSnapshot the leader's {@link EvictedProducers}, if it has sent them */
-    public CompletionStage<FollowResult> truncateFullyAndStartAt(int leaderEpoch, long leaderLogStart, byte @Nullable [] producerSnapshot) {
-        return asFollower(leaderEpoch, (follower, result) -> follower.truncateFullyAndStartAt(result, leaderLogStart, producerSnapshot));
+    public CompletionStage<FollowResult> truncateFullyAndStartAt(
+            int leaderEpoch, long leaderLogStart, byte @Nullable [] producerSnapshot) {
+        return asFollower(
+                leaderEpoch,
+                (follower, result) -> follower.truncateFullyAndStartAt(result, leaderLogStart, producerSnapshot));
     }
 
     private CompletionStage<FollowResult> asFollower(

@@ -161,7 +161,11 @@ final class FollowerRole implements Role {
             runTruncation(
                     done,
                     "cannot restart the log at offset " + first.baseOffset(),
-                    current -> current.truncateFullyAndStartAt(first.baseOffset(), partition.settings().remote().tiered() ? current.producers().snapshotBelow(first.baseOffset()) : null),
+                    current -> current.truncateFullyAndStartAt(
+                            first.baseOffset(),
+                            partition.settings().remote().tiered()
+                                    ? current.producers().snapshotBelow(first.baseOffset())
+                                    : null),
                     () -> write(done, records, leaderOffsets),
                     records::release);
         } else if (first.baseOffset() < end || (!empty && first.firstEpoch() < written.epochOf(end - 1))) {
@@ -272,7 +276,8 @@ final class FollowerRole implements Role {
     }
 
     /** Discards the log and restarts it at the leader's log start offset. */
-    void truncateFullyAndStartAt(CompletableFuture<FollowResult> done, long logStart, byte @Nullable [] producerSnapshot) {
+    void truncateFullyAndStartAt(
+            CompletableFuture<FollowResult> done, long logStart, byte @Nullable [] producerSnapshot) {
         pending.add(done);
         runTruncation(
                 done,

@@ -2,6 +2,7 @@ package io.rowlock.broker.partition;
 
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.SegmentFileDeleter;
+import io.rowlock.log.PartitionLog;
 import io.rowlock.log.segment.SegmentDeletion;
 import io.rowlock.ports.async.Batcher;
 import io.rowlock.protocol.ErrorCode;
@@ -26,6 +27,7 @@ public final class LogStartOffsetManager {
     private final PartitionLogManager logs;
 
     private final SegmentFileDeleter files;
+    private final Executor diskPool;
     private final Batcher<Request> batcher;
 
     /**
@@ -45,6 +47,7 @@ public final class LogStartOffsetManager {
     public LogStartOffsetManager(PartitionLogManager logs, Executor diskPool, SegmentFileDeleter files) {
         this.logs = logs;
         this.files = files;
+        this.diskPool = diskPool;
         this.batcher = new Batcher<>(Integer.MAX_VALUE, request -> request, diskPool, this::write);
     }
 
@@ -103,8 +106,32 @@ public final class LogStartOffsetManager {
     }
 
     private CompletionStage<Void> raise(Request request) {
-        batcher.add(request);
+        Partition partition = request.partition();
+        if (partition.settings().remote().tiered()) {
+            partition.owner().execute(partition, () -> saveProducersFirst(request));
+        } else {
+            batcher.add(request);
+        }
         return request.done();
+    }
+
+    /** Evicted records stay readable, so a retry of one of their batches must be recognized after a crash too. */
+    private void saveProducersFirst(Request request) {
+        PartitionLog log = request.partition().openLog();
+        if (log == null) {
+            request.done().complete(null);
+            return;
+        }
+        long offset = Math.max(request.offset(), log.view().logStartOffset());
+        byte[] snapshot = log.producers().snapshotBelow(offset);
+        diskPool.execute(() -> {
+            try {
+                logs.saveEvictedProducers(log, snapshot, offset, request.truncationCount());
+                batcher.add(request);
+            } catch (IOException | RuntimeException e) {
+                request.done().completeExceptionally(e);
+            }
+        });
     }
 
     private void write(List<Request> batch) {

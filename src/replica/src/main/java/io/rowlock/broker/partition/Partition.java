@@ -1,7 +1,5 @@
 package io.rowlock.broker.partition;
 
-import java.util.Objects;
-import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
@@ -10,6 +8,7 @@ import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.metrics.TopicTraffic;
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.storage.CompactionState;
 import io.rowlock.broker.partition.storage.FlushPolicy;
@@ -234,11 +233,17 @@ public final class Partition {
     /** Returns null unless this replica has led the tiered partition with a local start of at least this view's. Any thread. */
     public @Nullable EvictedProducers evictedProducers(PartitionView view) {
         EvictedProducers known = published.evictedProducers();
-        return known != null && known.leaderEpoch() >= view.leaderEpoch() && known.localStart() >= view.openLog().startOffset() ? known : null;
+        return known != null
+                        && known.leaderEpoch() >= view.leaderEpoch()
+                        && known.localStart() >= view.openLog().startOffset()
+                ? known
+                : null;
     }
 
-    byte[] producerSnapshotBelow(long offset) {
-        return Objects.requireNonNull(log.log()).producers().snapshotBelow(offset);
+    /** Null unless the log is open. */
+    @Nullable
+    PartitionLog openLog() {
+        return log.log();
     }
 
     /** Lets a replica lead that {@link RemoteLogs#holdsBack} has held back. Any thread. */

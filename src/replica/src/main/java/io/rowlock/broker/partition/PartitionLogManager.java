@@ -284,6 +284,11 @@ public final class PartitionLogManager {
                 .toList());
     }
 
+    /** See {@link LogDirectory#saveEvictedProducers}. */
+    void saveEvictedProducers(PartitionLog log, byte[] snapshot, long offset, long truncationCount) throws IOException {
+        directory.saveEvictedProducers(log, snapshot, offset, truncationCount);
+    }
+
     /** Writes the checkpoints of the logs that are still open. */
     public synchronized void writeCheckpoints(Map<PartitionKey, Checkpoint> checkpoints) throws IOException {
         Map<TopicPartition, Checkpoint> byDirectory = new HashMap<>();

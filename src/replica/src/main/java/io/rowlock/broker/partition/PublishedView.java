@@ -1,12 +1,13 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.partition.remote.EvictedProducers;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a partition's current {@link PartitionView} and its listeners. The owner publishes; any thread reads and
@@ -32,8 +33,13 @@ final class PublishedView {
         if (local != null && next.status() == PartitionView.Status.LEADING) {
             EvictedProducers known = evictedProducers;
             long start = local.startOffset();
-            if (start > 0 && partition.settings().remote().tiered() && (known == null || known.localStart() != start || known.leaderEpoch() != next.leaderEpoch())) {
-                evictedProducers = new EvictedProducers(next.leaderEpoch(), start, partition.producerSnapshotBelow(start));
+            if (start > 0
+                    && partition.settings().remote().tiered()
+                    && (known == null || known.localStart() != start || known.leaderEpoch() != next.leaderEpoch())) {
+                evictedProducers = new EvictedProducers(
+                        next.leaderEpoch(),
+                        start,
+                        Objects.requireNonNull(partition.openLog()).producers().snapshotBelow(start));
             }
         }
         view = next;

@@ -1,10 +1,10 @@
 package io.rowlock.broker.replication;
 
-import org.jspecify.annotations.Nullable;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.ErrorCode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One partition's result in a leader's fetch response. After any result except {@link Progress}, the partition is
@@ -30,7 +30,8 @@ sealed interface FetchPartitionResult {
      * @param producerSnapshot null unless the partition is tiered
      */
     @SuppressWarnings("ArrayRecordComponent") // The bytes are only passed on.
-    record OutOfRange(PartitionId partition, long logStartOffset, byte @Nullable [] producerSnapshot) implements FetchPartitionResult {}
+    record OutOfRange(PartitionId partition, long logStartOffset, byte @Nullable [] producerSnapshot)
+            implements FetchPartitionResult {}
 
     record Failed(PartitionId partition, ErrorCode error) implements FetchPartitionResult {}
 }

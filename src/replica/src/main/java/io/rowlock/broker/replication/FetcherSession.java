@@ -1,7 +1,7 @@
 package io.rowlock.broker.replication;
 
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.fetch.FetchPosition;
 import io.rowlock.log.epoch.EpochEnd;
@@ -366,7 +366,10 @@ final class FetcherSession {
             return !current
                     ? null
                     : error == ErrorCode.OFFSET_OUT_OF_RANGE
-                            ? new FetchPartitionResult.OutOfRange(id, data.logStartOffset(), records == null || !records.isReadable() ? null : ByteBufUtil.getBytes(records))
+                            ? new FetchPartitionResult.OutOfRange(
+                                    id,
+                                    data.logStartOffset(),
+                                    records == null || !records.isReadable() ? null : ByteBufUtil.getBytes(records))
                             : new FetchPartitionResult.Failed(id, error);
         }
         if (data.divergingEpoch().epoch() >= 0) {

@@ -400,7 +400,8 @@ final class ReplicaFetcher {
             return log.truncate(followed.leaderEpoch, diverged.end());
         }
         if (fetchResult instanceof FetchPartitionResult.OutOfRange outOfRange) {
-            return log.truncateFullyAndStartAt(followed.leaderEpoch, outOfRange.logStartOffset(), outOfRange.producerSnapshot());
+            return log.truncateFullyAndStartAt(
+                    followed.leaderEpoch, outOfRange.logStartOffset(), outOfRange.producerSnapshot());
         }
         throw new IllegalArgumentException("unexpected fetch result " + fetchResult);
     }

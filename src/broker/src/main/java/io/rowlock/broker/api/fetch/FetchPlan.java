@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.fetch;
 
-import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
+import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadAhead;
@@ -277,7 +277,8 @@ final class FetchPlan {
                 diverging,
                 slice,
                 noRoom,
-                preferredReadReplica, null);
+                preferredReadReplica,
+                null);
     }
 
     List<PartitionFetchResult> results() {

@@ -1,9 +1,7 @@
 package io.rowlock.broker.api.fetch;
 
 import io.rowlock.broker.partition.Partition;
-import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.Records;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.EpochEndOffset;
 import io.rowlock.protocol.message.FetchResponse.FetchableTopicResponse;

@@ -1,13 +1,13 @@
 package io.rowlock.broker.api.fetch;
 
-import io.rowlock.protocol.Records;
-import io.rowlock.protocol.BufferRecords;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.Records;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
