@@ -27,6 +27,9 @@ public final class KafkaListeners {
     /** The memory for requests from peers, separate from that for clients. */
     private static final long PEER_REQUEST_BYTES = 64 << 20;
 
+    /** The journal's buffers, and the unused parts of the buffer pools. */
+    private static final long OTHER_DIRECT_BYTES = 96 << 20;
+
     private final BrokerContext node;
     private final Authenticator authenticator;
     private final GatewayService gateway;
@@ -65,10 +68,12 @@ public final class KafkaListeners {
         return (int) Math.min(settings.socketRequestMaxBytes(), PlatformDependent.maxDirectMemory() / 3);
     }
 
-    /** In Kafka, -1 means no limit. Here it means half of the direct memory limit. */
+    /** In Kafka, -1 means no limit. Here it means half of the direct memory limit, or down to a third if the rest needs the room. */
     private static long requestBytesMax(BrokerSettings settings) {
         long configured = settings.queuedMaxRequestBytes();
-        return configured > 0 ? configured : PlatformDependent.maxDirectMemory() / 2;
+        long direct = PlatformDependent.maxDirectMemory();
+        long free = direct - frameBytesMax(settings) - OTHER_DIRECT_BYTES;
+        return configured > 0 ? configured : Math.max(direct / 3, Math.min(direct / 2, free));
     }
 
     /** The memory budget of client requests. */

@@ -58,7 +58,7 @@ public final class BrokerConfigs {
     public static final Setting QUEUED_MAX_REQUEST_BYTES = Setting.named("queued.max.request.bytes", LONG, "-1")
             .validatedBy(specialOrBetween(-1, 1, Long.MAX_VALUE))
             .documented("The maximum total size of requests in flight, in bytes. At this limit the node"
-                    + " stops reading requests. -1 means half of the direct memory limit.");
+                    + " stops reading requests. -1 means a third to half of the direct memory limit.");
 
     public static final Setting MAX_CONNECTIONS = Setting.named("max.connections", INT, "2147483647")
             .validatedBy(atLeast(0))
