@@ -19,6 +19,7 @@
     <module>src/protocol</module>
     <module>src/net</module>
     <module>src/regex</module>
+    <module>src/planner</module>
     <module>src/log</module>
     <module>src/metadata</module>
     <module>src/replica</module>
@@ -156,6 +157,11 @@
       <dependency>
         <groupId>io.rowlock</groupId>
         <artifactId>rowlock-net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-planner</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

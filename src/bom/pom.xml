@@ -107,6 +107,11 @@
       </dependency>
       <dependency>
         <groupId>io.rowlock</groupId>
+        <artifactId>rowlock-planner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.rowlock</groupId>
         <artifactId>rowlock-regex</artifactId>
         <version>${project.version}</version>
       </dependency>

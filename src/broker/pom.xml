@@ -24,6 +24,10 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-coordinator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-planner</artifactId>
+    </dependency>
     <!-- Only OAUTHBEARER needs it. The node includes it; the embedded broker does not. -->
     <dependency>
       <groupId>org.bitbucket.b_c</groupId>

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-planner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
       <artifactId>rowlock-schema</artifactId>
     </dependency>
     <dependency>

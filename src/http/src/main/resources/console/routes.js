@@ -8,6 +8,7 @@ import { linkPage } from './links/link.js'
 import { linksPage } from './links/list.js'
 import { outboxesPage } from './outbox/list.js'
 import { outboxPage } from './outbox/outbox.js'
+import { balancerPage } from './overview/balancer.js'
 import { nodePage } from './overview/node.js'
 import { overviewPage } from './overview/overview.js'
 import { unhealthyPartitionsPage } from './overview/partitions.js'
@@ -35,6 +36,7 @@ import { emptyState } from './ui/states.js'
 export const ROUTES = [
   { segment: '', list: overviewPage, menu: ['Overview', 'overview'] },
   { segment: 'nodes', item: nodePage },
+  { segment: 'balancer', list: balancerPage },
   { segment: 'partitions', list: unhealthyPartitionsPage },
   { segment: 'topics', list: topicsPage, item: topicPage, menu: ['Topics', 'topics'] },
   { segment: 'groups', list: groupsPage, item: groupPage, menu: ['Groups', 'groups'] },

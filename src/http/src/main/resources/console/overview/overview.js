@@ -16,6 +16,8 @@ const NODE_TONES = /** @type {const} */ ({ up: 'good', unreachable: 'warning', d
 
 /** @type {Partial<Record<Api<'Attention'>['kind'], [string, string]>>} */
 const DETAILS = {
+  'node-down': ['Show the balancer', '#/balancer'],
+  'disk-full': ['Show the balancer', '#/balancer'],
   'offline-partitions': ['Show partitions', '#/partitions?state=offline'],
   'under-min-isr': ['Show partitions', '#/partitions'],
   'under-replicated-partitions': ['Show partitions', '#/partitions?state=under-replicated'],
@@ -47,7 +49,7 @@ export function overviewPage(scope) {
         ${figures(each)}
         ${traffic()}
         ${card('Highest lag', loaded(groups, ({ items }) => lagTable(items)), html`<a href="#/groups?sort=lag&descending=true">All groups</a>`)}
-        ${card('Nodes', nodeTable(each.nodes))}
+        ${card('Nodes', nodeTable(each.nodes), html`<a href="#/balancer">Balancer</a>`)}
         ${each.backup ? card('Backup', html`<div class="card-body">${backupFacts(each.backup)}</div>`) : nothing}`)}`
   }
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.assembly.ApiRegistry;
 import io.rowlock.broker.assembly.BackupAssembly;
+import io.rowlock.broker.assembly.BalancerAssembly;
 import io.rowlock.broker.assembly.BrokerConfig;
 import io.rowlock.broker.assembly.BrokerContext;
 import io.rowlock.broker.assembly.BrokerLease;
@@ -89,6 +90,7 @@ public final class Broker {
     private final OutboxAssembly outbox;
     private final LinkAssembly links;
     private final BackupAssembly backup;
+    private final BalancerAssembly balancer;
     private final GatewayAssembly gateway;
     private final ReplicationAssembly replication;
     private final List<FeatureAssembly> features;
@@ -179,6 +181,7 @@ public final class Broker {
         this.outbox = new OutboxAssembly(context, autoCreation);
         this.links = new LinkAssembly(context, coordinators);
         backup.servePeers(context);
+        this.balancer = new BalancerAssembly(context);
         this.gateway = new GatewayAssembly(context, security);
         this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
         this.features = List.of(
@@ -192,6 +195,7 @@ public final class Broker {
                 outbox,
                 links,
                 backup,
+                balancer,
                 gateway,
                 replication);
         this.stats = new NodeStats(
@@ -258,6 +262,11 @@ public final class Broker {
         electionTasks = started;
         started.start();
         return started.peerWatch();
+    }
+
+    /** Starts the balancer. Call it once, after {@link #startReplication}. */
+    public void startBalancer(Membership membership) {
+        balancer.start(membership);
     }
 
     /**
@@ -393,6 +402,7 @@ public final class Broker {
         }
         links.stop();
         backup.stop();
+        balancer.stop();
         coordinators.close();
         context.peers().close();
         replication.stop();

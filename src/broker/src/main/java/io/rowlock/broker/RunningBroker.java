@@ -247,6 +247,7 @@ public final class RunningBroker {
                     member::brokerEpoch,
                     broker.startElections(member),
                     reachability.start());
+            broker.startBalancer(member);
         }
         await(broker.awaitServed(member.registered().version()));
         awaitGroups(broker.startGroups(member::brokerEpoch, member::isSteady));

@@ -30,6 +30,8 @@ import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DeleteTopicsResponse;
 import io.rowlock.protocol.message.DeleteTopicsResponse.DeletableTopicResult;
+import io.rowlock.protocol.message.DescribeBalancerRequest;
+import io.rowlock.protocol.message.DescribeBalancerResponse;
 import io.rowlock.protocol.message.DescribeClusterRequest;
 import io.rowlock.protocol.message.DescribeClusterResponse;
 import io.rowlock.protocol.message.DescribeConfigsRequest;
@@ -126,6 +128,7 @@ class EveryVersionTest {
             ApiKey.OFFSET_FETCH,
             ApiKey.OFFSET_DELETE,
             ApiKey.DELETE_RECORDS,
+            ApiKey.DESCRIBE_BALANCER,
             ApiKey.ALTER_LINK,
             ApiKey.DESCRIBE_LINKS);
 
@@ -244,10 +247,18 @@ class EveryVersionTest {
             case OFFSET_COMMIT -> offsets().commitsOffsets(version);
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
+            case DESCRIBE_BALANCER -> describesTheBalancer(version);
             case ALTER_LINK -> altersLinks(version);
             case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
         }
+    }
+
+    private void describesTheBalancer(int version) throws IOException {
+        DescribeBalancerResponse status = ask(ApiKey.DESCRIBE_BALANCER, version, new DescribeBalancerRequest());
+        assertThat(status.errorCode()).isZero();
+        assertThat(status.state()).isEqualTo("on");
+        assertThat(status.moves()).isEmpty();
     }
 
     private void altersLinks(int version) throws IOException {

@@ -46,6 +46,7 @@ import io.rowlock.protocol.message.DeleteRecordsRequest.DeleteRecordsTopic;
 import io.rowlock.protocol.message.DeleteTopicsRequest;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DescribeAclsRequest;
+import io.rowlock.protocol.message.DescribeBalancerRequest;
 import io.rowlock.protocol.message.DescribeClientQuotasRequest;
 import io.rowlock.protocol.message.DescribeConfigsRequest;
 import io.rowlock.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
@@ -349,6 +350,7 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setOperation(LinkOperation.SEAL.code())
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
+            case DESCRIBE_BALANCER -> needs(new DescribeBalancerRequest(), onCluster(DESCRIBE));
             case DESCRIBE_LINKS -> needs(new DescribeLinksRequest(), onCluster(DESCRIBE));
             default ->
                 throw new AssertionError(

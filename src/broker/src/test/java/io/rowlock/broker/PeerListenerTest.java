@@ -66,6 +66,7 @@ class PeerListenerTest {
                             ApiKey.API_VERSIONS.id(),
                             ApiKey.ALTER_LINK.id(),
                             ApiKey.DESCRIBE_LINKS.id(),
+                            ApiKey.DESCRIBE_DISK.id(),
                             ApiKey.BACKUP_PARTITIONS.id(),
                             ApiKey.LINK_PROGRESS.id(),
                             ApiKey.LINK_OFFSETS.id())

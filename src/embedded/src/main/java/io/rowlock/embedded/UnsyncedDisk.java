@@ -100,6 +100,11 @@ final class UnsyncedDisk implements Disk {
     }
 
     @Override
+    public long usedBytes(Path path) throws IOException {
+        return disk.usedBytes(path);
+    }
+
+    @Override
     public long totalBytes(Path path) throws IOException {
         return disk.totalBytes(path);
     }

@@ -79,6 +79,9 @@ public interface Disk {
     /** Bytes that can still be written to the file system that holds {@code path}. */
     long usableBytes(Path path) throws IOException;
 
+    /** The bytes in use on the file system that holds {@code path}. Blocks that are reserved for root are neither used nor usable. */
+    long usedBytes(Path path) throws IOException;
+
     /** The total size of the file system that holds {@code path}, in bytes. */
     long totalBytes(Path path) throws IOException;
 

@@ -158,6 +158,11 @@ public final class PermissionRepairingDisk implements Disk {
     }
 
     @Override
+    public long usedBytes(Path path) throws IOException {
+        return call(path, () -> disk.usedBytes(path));
+    }
+
+    @Override
     public long totalBytes(Path path) throws IOException {
         return call(path, () -> disk.totalBytes(path));
     }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -215,6 +216,12 @@ public final class RealDisk implements Disk {
         // The fast call returns 0 on errors too. The slow one then throws the cause.
         long usable = isNative(path) ? path.toFile().getUsableSpace() : 0;
         return usable > 0 ? usable : Files.getFileStore(path).getUsableSpace();
+    }
+
+    @Override
+    public long usedBytes(Path path) throws IOException {
+        FileStore store = Files.getFileStore(path);
+        return store.getTotalSpace() - store.getUnallocatedSpace();
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class ReplicationAssembly implements FeatureAssembly {
                                 new ReplicationThrottle(
                                         TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
                                         () -> node.settings().get().throttle().fromLeaders(),
+                                        () -> node.settings().get().balancer().rate(),
                                         image,
                                         node.id(),
                                         node.clock()),
@@ -75,6 +76,7 @@ public final class ReplicationAssembly implements FeatureAssembly {
                 new ReplicationThrottle(
                         TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name(),
                         () -> node.settings().get().throttle().toFollowers(),
+                        () -> node.settings().get().balancer().rate(),
                         node::image,
                         node.id(),
                         node.clock()));

@@ -3,6 +3,7 @@ package io.rowlock.broker.api;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.balance.BalancerChange;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.EntryEditor;
@@ -174,6 +175,11 @@ public final class TestCluster {
         public CompletionStage<Boolean> reportReplicas(
                 int nodeId, long brokerEpoch, Map<PartitionId, ReplicaCondition> conditions) {
             return through(() -> leadership.reportReplicas(nodeId, brokerEpoch, conditions));
+        }
+
+        @Override
+        public CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change) {
+            return through(() -> leadership.balance(nodeId, brokerEpoch, change));
         }
 
         @Override

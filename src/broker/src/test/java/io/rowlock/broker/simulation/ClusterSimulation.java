@@ -39,9 +39,14 @@ final class ClusterSimulation {
     }
 
     ClusterSimulation(SimWorld world, List<Fault.Kind> kinds) {
+        this(world, kinds, NODES);
+    }
+
+    /** The topic starts on the first three nodes. */
+    ClusterSimulation(SimWorld world, List<Fault.Kind> kinds, int nodes) {
         this.world = world;
         this.minInSync = 1 + world.random.nextInt(2);
-        this.cluster = new SimCluster(world, NODES);
+        this.cluster = new SimCluster(world, nodes);
         this.clients = new ClientWorkload(cluster);
         this.transactions = new TransactionWorkload(cluster);
         this.checks = new ArrayList<>(List.of(new ReplicaInvariants(cluster), clients, transactions));
@@ -60,7 +65,7 @@ final class ClusterSimulation {
     /** Like {@link #run()}, with further configs of the topic and further checks. */
     EventCounts run(Map<String, String> configs, Invariant... more) {
         checks.addAll(0, List.of(more));
-        cluster.createTopic(minInSync, configs);
+        cluster.createTopic(minInSync, NODES, configs);
         cluster.nodes.forEach(SimNode::start);
         clients.start();
         transactions.start();
@@ -82,7 +87,7 @@ final class ClusterSimulation {
         return world.nowMillis();
     }
 
-    private void step(Duration length) {
+    void step(Duration length) {
         for (Duration done = Duration.ZERO; done.compareTo(length) < 0; done = done.plus(STEP)) {
             world.scheduler.advance(STEP);
             world.requireNoFailure();

@@ -77,7 +77,7 @@ final class SimBrokerProcess {
         LastSeenMetadataFile seen = LastSeenMetadataFile.open(disk, DATA);
         SimStoreConnection line = new SimStoreConnection(
                 world.scheduler, process, random.split(), world.conditions, node.id, world.events);
-        this.store = new SimStore(world.store, line, seen, world.events);
+        this.store = new SimStore(world, line, seen);
         this.metadata = new MetadataCache(store, clock, process, POLL_INTERVAL);
         seen.follow(metadata::image);
         this.membership =
@@ -147,7 +147,7 @@ final class SimBrokerProcess {
         return new NodeRegistration(
                         node.id,
                         directory.id(),
-                        null,
+                        world.racks.get(node.id),
                         Map.of(
                                 "client", new Endpoint(node.machine(), SimWorld.CLIENT_PORT, "PLAINTEXT"),
                                 "peer", new Endpoint(node.machine(), SimWorld.PEER_PORT, "PLAINTEXT")),
@@ -206,6 +206,9 @@ final class SimBrokerProcess {
                 membership::brokerEpoch,
                 broker.startElections(membership),
                 CompletableFuture.completedFuture(null));
+        if (world.balancer() != null) {
+            broker.startBalancer(membership);
+        }
         listen(SimWorld.PEER_PORT, ListenerKind.PEER);
         broker.awaitServed(version).thenRun(() -> {
             if (world.hasGroups) {

@@ -61,11 +61,15 @@ final class SimCluster {
     }
 
     void createTopic(int minInSync, Map<String, String> configs) {
+        createTopic(minInSync, nodes.size(), configs);
+    }
+
+    void createTopic(int minInSync, int factor, Map<String, String> configs) {
         List<List<Integer>> placement = new ArrayList<>();
         for (int i = 0; i < PARTITIONS; i++) {
             List<Integer> replicas = new ArrayList<>();
-            for (int j = 0; j < nodes.size(); j++) {
-                replicas.add(1 + (i + j) % nodes.size());
+            for (int j = 0; j < factor; j++) {
+                replicas.add(1 + (i + j) % factor);
             }
             placement.add(replicas);
         }
@@ -137,6 +141,11 @@ final class SimCluster {
             lastVersion = all.version();
         }
         return known;
+    }
+
+    /** The store's version at the last call of {@link #topicInfo}. */
+    long version() {
+        return lastVersion;
     }
 
     /** Restores the store to an older state. */

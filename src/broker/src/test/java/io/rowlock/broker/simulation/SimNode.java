@@ -28,6 +28,7 @@ final class SimNode {
 
     private @Nullable SimBrokerProcess run;
     private boolean hasPower = true;
+    private boolean absent;
     private int runs;
 
     SimNode(SimWorld world, int id) {
@@ -62,7 +63,7 @@ final class SimNode {
 
     /** Starts a process, on a machine that is started if need be. */
     void start() {
-        if (run != null) {
+        if (run != null || absent) {
             return;
         }
         if (!hasPower) {
@@ -80,6 +81,21 @@ final class SimNode {
         } catch (IOException e) {
             diskFailed(process);
         }
+    }
+
+    /** Turns the machine off. Nothing starts it until {@link #add}. */
+    void remove() {
+        absent = true;
+        losePower();
+    }
+
+    void add() {
+        absent = false;
+        start();
+    }
+
+    boolean isAbsent() {
+        return absent;
     }
 
     /** The process exits without its disk, and is restarted after a delay, as by a supervisor. */

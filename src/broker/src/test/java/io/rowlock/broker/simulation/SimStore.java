@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.cluster.balance.BalancerChange;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -7,6 +8,7 @@ import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.AddPartitionsResult;
 import io.rowlock.broker.cluster.store.AlterConfigsResult;
+import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
@@ -34,6 +36,7 @@ import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -42,17 +45,19 @@ import org.jspecify.annotations.Nullable;
 
 /** One process's view of the metadata store. It records each position that it sees before the process acts on it. */
 final class SimStore extends ForwardingStore implements LeadershipStore {
+    private final SimWorld world;
     private final InMemoryMetadataStore cluster;
     private final SimStoreConnection line;
     private final LastSeenMetadataFile seen;
     private final EventCounts events;
 
-    SimStore(InMemoryMetadataStore store, SimStoreConnection line, LastSeenMetadataFile seen, EventCounts events) {
-        super(store);
-        this.cluster = store;
+    SimStore(SimWorld world, SimStoreConnection line, LastSeenMetadataFile seen) {
+        super(world.store);
+        this.world = world;
+        this.cluster = world.store;
         this.line = line;
         this.seen = seen;
-        this.events = events;
+        this.events = world.events;
     }
 
     /** A response in flight. */
@@ -225,6 +230,12 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     @Override
     public CompletionStage<Void> reportLogEnds(int nodeId, long brokerEpoch, List<ReplicaReport> reports) {
         return ask(to -> to.reportLogEnds(nodeId, brokerEpoch, reports));
+    }
+
+    @Override
+    public CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change) {
+        return ask(
+                to -> Objects.requireNonNull(world.balancer()).observe(() -> to.balance(nodeId, brokerEpoch, change)));
     }
 
     @Override

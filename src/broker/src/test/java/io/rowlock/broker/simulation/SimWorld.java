@@ -9,6 +9,7 @@ import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -38,6 +39,9 @@ final class SimWorld {
     /** The databases whose outboxes every node relays. */
     final List<SimOutbox> outboxes = new ArrayList<>();
 
+    /** The racks by node id. */
+    final Map<Integer, String> racks = new HashMap<>();
+
     final Map<String, String> settings;
     /** Whether the cluster has groups and transactions, which cost each node several store calls per second. */
     final boolean hasGroups;
@@ -48,6 +52,7 @@ final class SimWorld {
     private Durability durability;
     private boolean everUnsynced;
     private @Nullable SimBucket bucket;
+    private @Nullable BalancerInvariants balancer;
     private final List<Throwable> failures = new ArrayList<>();
 
     SimWorld(long seed, Durability durability, Map<String, String> settings) {
@@ -77,6 +82,16 @@ final class SimWorld {
     @Nullable
     SimBucket bucket() {
         return bucket;
+    }
+
+    /** Makes the nodes run the balancer, under these checks. Call it before they start. */
+    void addBalancer(BalancerInvariants checks) {
+        balancer = checks;
+    }
+
+    @Nullable
+    BalancerInvariants balancer() {
+        return balancer;
     }
 
     /** The durability setting of nodes that start now. */

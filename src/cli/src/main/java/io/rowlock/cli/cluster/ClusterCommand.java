@@ -3,8 +3,11 @@ package io.rowlock.cli.cluster;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.BalancerStatus;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Configs;
 import io.rowlock.admin.Topics;
+import io.rowlock.admin.Units;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
@@ -13,13 +16,16 @@ import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.protocol.message.UnregisterBrokerRequest;
 import io.rowlock.protocol.message.UnregisterBrokerResponse;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code rowlock cluster}. */
@@ -28,6 +34,7 @@ import picocli.CommandLine.Parameters;
 public final class ClusterCommand extends ClientCommand {
 
     private static final int EXAMPLES_MAX = 5;
+    private static final Duration WAIT_MAX = Duration.ofDays(1);
 
     public ClusterCommand(Terminal terminal) {
         super(terminal);
@@ -64,6 +71,7 @@ public final class ClusterCommand extends ClientCommand {
                         .with("rack", node.rack())
                         .with("state", node.up() ? "up" : "down")
                         .with("cordoned", state.cordoned().contains(node.id()))
+                        .with("retiring", state.retiring().contains(node.id()))
                         .with("replicas", counts.replicas(node.id()))
                         .with(
                                 "leaders",
@@ -124,6 +132,54 @@ public final class ClusterCommand extends ClientCommand {
         }
     }
 
+    @Command(description = "Prepare a change of the number of nodes: empty the nodes whose id is COUNT or higher.")
+    int scale(
+            @Parameters(paramLabel = "COUNT", description = "The number of nodes. Their ids start at 0.") int count,
+            @Option(
+                            names = "--wait",
+                            paramLabel = "DURATION",
+                            defaultValue = "10m",
+                            description = "How long to wait until they are empty. Default: 10m.")
+                    String wait,
+            @Option(
+                            names = "--allow-fewer-racks",
+                            description = "Empty a node even if a partition then spans fewer racks.")
+                    boolean allowFewerRacks) {
+        return runInterruptibly(session -> {
+            Duration timeout = Units.duration(wait);
+            if (timeout == null || timeout.compareTo(WAIT_MAX) > 0) {
+                throw CommandException.usage(
+                        "--wait is '" + wait + "': write a duration of up to 1d, such as 30s or 2m.");
+            }
+            if (count < 1) {
+                throw CommandException.usage("COUNT is " + count + ": write a number of 1 or more.");
+            }
+            Set<Integer> retired = new Scaling(session, terminal, count).run(allowFewerRacks, timeout);
+            output().done(
+                            new Row().with("nodes", count).with("retired", List.copyOf(retired)),
+                            retired.isEmpty()
+                                    ? "No node has to leave."
+                                    : "The nodes " + retired + " are empty, and can be removed.");
+        });
+    }
+
+    @Command(description = "Show the balancer's moves and refusals, or turn it on or off.")
+    int balancer(
+            @Parameters(paramLabel = "on|off", arity = "0..1", description = "The new state.") @Nullable String state) {
+        return run(session -> {
+            if (state == null) {
+                output().details(BalancerRows.of(BalancerStatus.describe(session, true)));
+            } else if (state.equals("on") || state.equals("off")) {
+                Configs.ofAllNodes(session)
+                        .alter(List.of(
+                                Configs.Operation.SET.of("balancer.enable", String.valueOf(state.equals("on")))));
+                output().done(new Row().with("state", state), "The balancer is " + state + ".");
+            } else {
+                throw CommandException.usage("The state is '" + state + "': write on or off.");
+            }
+        });
+    }
+
     @Command(description = "Let a drained node receive replicas again.")
     int uncordon(@Parameters(paramLabel = "NODE", description = "A node id.") int node) {
         return run(session -> {
@@ -132,10 +188,15 @@ public final class ClusterCommand extends ClientCommand {
                 throw CommandException.failed("There is no node " + node + ". The nodes are "
                         + state.nodes().keySet() + ".");
             }
-            new Reassignments(session).cordon(Set.of(node), false);
+            Reassignments reassignments = new Reassignments(session);
+            reassignments.cordon(Set.of(node), false);
+            if (state.retiring().contains(node)) {
+                reassignments.retire(Set.of(node), false);
+            }
             output().done(
                             new Row().with("node", node),
-                            "Node " + node + " receives replicas again. To fill it, run rowlock cluster rebalance.");
+                            "Node " + node
+                                    + " receives replicas again. If the balancer is off, fill it with rowlock cluster rebalance.");
         });
     }
 

@@ -3,8 +3,8 @@ package io.rowlock.cli.cluster;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.Configs;
 import io.rowlock.admin.Node;
-import io.rowlock.admin.plan.Move;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.planner.Move;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,25 +15,41 @@ import java.util.stream.Stream;
 /**
  * The state that a run of moves polls.
  *
+ * @param cordoned includes the retiring nodes
  * @param throttle the rate of reassignments in bytes per second, or {@link Long#MAX_VALUE}
  * @param ongoing the running reassignments, from their original to their target replicas
  */
-record ClusterState(Map<Integer, Node> nodes, Set<Integer> cordoned, long throttle, Map<TopicPartition, Move> ongoing) {
+record ClusterState(
+        Map<Integer, Node> nodes,
+        Set<Integer> cordoned,
+        Set<Integer> retiring,
+        long throttle,
+        Map<TopicPartition, Move<TopicPartition>> ongoing) {
 
     static final String CORDONED_NODE_IDS = "cordoned.node.ids";
+    static final String RETIRING_NODE_IDS = "retiring.node.ids";
     static final String THROTTLED_RATE = "reassignment.throttled.rate";
 
     static ClusterState read(AdminSession session) {
         Map<Integer, Node> nodes = session.cluster().nodes();
         Map<String, String> configs = Configs.ofAllNodes(session).values();
+        Set<Integer> retiring = ids(configs, RETIRING_NODE_IDS);
+        Set<Integer> cordoned = ids(configs, CORDONED_NODE_IDS);
+        cordoned.addAll(retiring);
         return new ClusterState(
                 nodes,
-                Stream.of(configs.getOrDefault(CORDONED_NODE_IDS, "").split(","))
-                        .filter(id -> !id.isEmpty())
-                        .map(Integer::valueOf)
-                        .collect(Collectors.toCollection(TreeSet::new)),
+                cordoned,
+                retiring,
                 configs.containsKey(THROTTLED_RATE) ? Long.parseLong(configs.get(THROTTLED_RATE)) : Long.MAX_VALUE,
                 new Reassignments(session).list());
+    }
+
+    /** Reads a setting that lists nodes. */
+    static Set<Integer> ids(Map<String, String> configs, String name) {
+        return Stream.of(configs.getOrDefault(name, "").split(","))
+                .filter(id -> !id.isEmpty())
+                .map(Integer::valueOf)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     boolean isUp(int id) {

@@ -5,13 +5,13 @@ import io.rowlock.admin.CommandException;
 import io.rowlock.admin.LogSizes;
 import io.rowlock.admin.Node;
 import io.rowlock.admin.Topics;
-import io.rowlock.admin.plan.Assignment;
-import io.rowlock.admin.plan.ImpossiblePlanException;
-import io.rowlock.admin.plan.Move;
-import io.rowlock.admin.plan.PlanRequest;
-import io.rowlock.admin.plan.Planner;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.planner.Assignment;
+import io.rowlock.planner.ImpossiblePlanException;
+import io.rowlock.planner.Move;
+import io.rowlock.planner.PlanRequest;
+import io.rowlock.planner.Planner;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
  */
 record MovePlan(
         ClusterState state,
-        List<Assignment> assignments,
-        List<Move> moves,
+        List<Assignment<TopicPartition>> assignments,
+        List<Move<TopicPartition>> moves,
         Set<TopicPartition> stranded,
         LogSizes sizes) {
 
@@ -45,18 +45,18 @@ record MovePlan(
         requireAllVisible(session, sizes.topics(), topics.keySet());
 
         Set<Integer> leaving = drained.isEmpty() ? state.cordoned() : drained;
-        List<Assignment> assignments = new ArrayList<>();
+        List<Assignment<TopicPartition>> assignments = new ArrayList<>();
         Set<TopicPartition> stranded = new LinkedHashSet<>();
         Set<Integer> holders = new TreeSet<>();
         for (Topics.Partition partition : Topics.flatten(topics)) {
-            Move ongoing = state.ongoing().get(partition.id());
+            Move<TopicPartition> ongoing = state.ongoing().get(partition.id());
             List<Integer> replicas = ongoing == null ? partition.replicas() : ongoing.to();
             holders.addAll(replicas);
             if (partition.leader() == null
                     && partition.replicas().stream().anyMatch(id -> leaving.contains(id) && !state.isUp(id))) {
                 stranded.add(partition.id());
             } else {
-                assignments.add(new Assignment(partition.id(), replicas));
+                assignments.add(new Assignment<>(partition.id(), partition.id().topic(), replicas));
             }
         }
         checkNodes(state, drained, holders);
@@ -70,7 +70,7 @@ record MovePlan(
     }
 
     /** Metadata omits the topics that the user may not describe. A request by name fails for them, so that a drain cannot miss one. */
-    private static void requireAllVisible(AdminSession session, Set<String> onDisk, Set<String> visible) {
+    static void requireAllVisible(AdminSession session, Set<String> onDisk, Set<String> visible) {
         List<String> hidden =
                 onDisk.stream().filter(topic -> !visible.contains(topic)).toList();
         if (!hidden.isEmpty()) {
@@ -95,7 +95,7 @@ record MovePlan(
         }
     }
 
-    private static Map<Integer, String> racks(ClusterState state) {
+    static Map<Integer, String> racks(ClusterState state) {
         return state.nodes().values().stream()
                 .collect(Collectors.toMap(Node::id, node -> Objects.requireNonNullElse(node.rack(), "")));
     }
@@ -109,17 +109,17 @@ record MovePlan(
     }
 
     /** Returns the running reassignments that can complete, and the planned moves. A planned move replaces a running one. */
-    Collection<Move> remaining(ClusterState now, Collection<Move> planned) {
-        Map<TopicPartition, Move> all = new LinkedHashMap<>(now.ongoing());
+    Collection<Move<TopicPartition>> remaining(ClusterState now, Collection<Move<TopicPartition>> planned) {
+        Map<TopicPartition, Move<TopicPartition>> all = new LinkedHashMap<>(now.ongoing());
         all.keySet().removeAll(stranded);
         planned.forEach(move -> all.merge(
-                move.partition(), move, (running, next) -> new Move(next.partition(), running.from(), next.to())));
+                move.partition(), move, (running, next) -> new Move<>(next.partition(), running.from(), next.to())));
         return all.values();
     }
 
     /** Describes the plan: its size, optionally each move, and each node before and after. */
     Row describe(boolean withMoves) {
-        Collection<Move> all = remaining(state, moves);
+        Collection<Move<TopicPartition>> all = remaining(state, moves);
         Row row = new Row()
                 .with("partitionsToChange", all.size())
                 .with(
@@ -136,7 +136,7 @@ record MovePlan(
         return row.with("nodes", describeNodes(all));
     }
 
-    static Row describe(Move move) {
+    static Row describe(Move<TopicPartition> move) {
         return new Row()
                 .with("topic", move.partition().topic())
                 .with("partition", move.partition().partition())
@@ -144,7 +144,7 @@ record MovePlan(
                 .with("to", move.to());
     }
 
-    private List<Row> describeNodes(Collection<Move> all) {
+    private List<Row> describeNodes(Collection<Move<TopicPartition>> all) {
         Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
         assignments.forEach(each -> replicas.put(each.partition(), each.replicas()));
         all.forEach(move -> replicas.put(move.partition(), move.from()));
@@ -164,7 +164,7 @@ record MovePlan(
     }
 
     /** Returns the bytes that the move's new replicas still lack. */
-    long bytesLeft(Move move) {
+    long bytesLeft(Move<TopicPartition> move) {
         Map<Integer, Long> known = sizes.of(move.partition());
         long size = move.from().stream()
                 .mapToLong(node -> known.getOrDefault(node, 0L))

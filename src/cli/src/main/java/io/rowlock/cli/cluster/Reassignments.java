@@ -4,8 +4,8 @@ import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.Configs;
 import io.rowlock.admin.Topics;
-import io.rowlock.admin.plan.Move;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.planner.Move;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest;
 import io.rowlock.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
@@ -50,17 +50,17 @@ final class Reassignments {
         this.session = session;
     }
 
-    Map<TopicPartition, Move> list() {
+    Map<TopicPartition, Move<TopicPartition>> list() {
         ListPartitionReassignmentsRequest request = new ListPartitionReassignmentsRequest().setTopics(null);
         return session.call(request, ListPartitionReassignmentsResponse.class, response -> {
             AdminErrors.check(response.errorCode(), response.errorMessage(), "list the reassignments");
-            Map<TopicPartition, Move> moves = new LinkedHashMap<>();
+            Map<TopicPartition, Move<TopicPartition>> moves = new LinkedHashMap<>();
             for (OngoingTopicReassignment topic : response.topics()) {
                 for (OngoingPartitionReassignment each : topic.partitions()) {
                     TopicPartition id = new TopicPartition(topic.name(), each.partitionIndex());
                     moves.put(
                             id,
-                            new Move(
+                            new Move<>(
                                     id,
                                     without(each.replicas(), each.addingReplicas()),
                                     without(each.replicas(), each.removingReplicas())));
@@ -74,7 +74,7 @@ final class Reassignments {
         return replicas.stream().filter(id -> !others.contains(id)).toList();
     }
 
-    void start(List<Move> moves) {
+    void start(List<Move<TopicPartition>> moves) {
         Map<TopicPartition, List<Integer>> targets = new LinkedHashMap<>();
         moves.forEach(move -> targets.put(move.partition(), move.to()));
         alter(targets.keySet(), targets);
@@ -175,8 +175,16 @@ final class Reassignments {
     }
 
     void cordon(Set<Integer> nodes, boolean cordoned) {
+        mark(ClusterState.CORDONED_NODE_IDS, nodes, cordoned);
+    }
+
+    void retire(Set<Integer> nodes, boolean retiring) {
+        mark(ClusterState.RETIRING_NODE_IDS, nodes, retiring);
+    }
+
+    private void mark(String list, Set<Integer> nodes, boolean listed) {
         String ids = nodes.stream().map(String::valueOf).collect(Collectors.joining(","));
-        Configs.Operation operation = cordoned ? Configs.Operation.APPEND : Configs.Operation.SUBTRACT;
-        Configs.ofAllNodes(session).alter(List.of(operation.of(ClusterState.CORDONED_NODE_IDS, ids)));
+        Configs.Operation operation = listed ? Configs.Operation.APPEND : Configs.Operation.SUBTRACT;
+        Configs.ofAllNodes(session).alter(List.of(operation.of(list, ids)));
     }
 }

@@ -3,10 +3,10 @@ package io.rowlock.cli.cluster;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Units;
-import io.rowlock.admin.plan.Move;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.planner.Move;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,14 +58,14 @@ final class ReplicaMover {
     }
 
     private void carryOut(MovePlan plan) {
-        Set<Move> waiting = new LinkedHashSet<>(plan.moves());
+        Set<Move<TopicPartition>> waiting = new LinkedHashSet<>(plan.moves());
         while (patiently(() -> advance(plan, waiting))) {
             AdminSession.pause(POLL_INTERVAL);
         }
     }
 
     /** Starts further moves. Returns false if the plan is complete or outdated. */
-    private boolean advance(MovePlan plan, Set<Move> waiting) {
+    private boolean advance(MovePlan plan, Set<Move<TopicPartition>> waiting) {
         ClusterState state = ClusterState.read(session);
         if (waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()))) {
             return false;
@@ -78,7 +78,7 @@ final class ReplicaMover {
         }
         if (!complete) {
             report(plan, state, waiting);
-            List<Move> next = select(state, plan.stranded(), waiting);
+            List<Move<TopicPartition>> next = select(state, plan.stranded(), waiting);
             reassignments.start(next);
             next.forEach(waiting::remove);
         }
@@ -86,13 +86,14 @@ final class ReplicaMover {
     }
 
     /** A move that copies nothing, or that replaces a running one, does not count. A move to a node that is down has to wait. */
-    private List<Move> select(ClusterState state, Set<TopicPartition> stranded, Set<Move> waiting) {
+    private List<Move<TopicPartition>> select(
+            ClusterState state, Set<TopicPartition> stranded, Set<Move<TopicPartition>> waiting) {
         long free = movesMax
                 - state.ongoing().keySet().stream()
                         .filter(id -> !stranded.contains(id))
                         .count();
-        List<Move> next = new ArrayList<>();
-        for (Move move : waiting) {
+        List<Move<TopicPartition>> next = new ArrayList<>();
+        for (Move<TopicPartition> move : waiting) {
             if (move.added().isEmpty() || state.ongoing().containsKey(move.partition())) {
                 next.add(move);
             } else if (free > 0 && move.to().stream().allMatch(state::isUp)) {
@@ -103,14 +104,14 @@ final class ReplicaMover {
         return next;
     }
 
-    private void report(MovePlan plan, ClusterState state, Set<Move> waiting) {
+    private void report(MovePlan plan, ClusterState state, Set<Move<TopicPartition>> waiting) {
         if (System.nanoTime() - nextReportNanos < 0) {
             return;
         }
         if (!state.ongoing().isEmpty()) {
             plan.sizes().update(state.live(), state.ongoing().keySet());
         }
-        Collection<Move> left = plan.remaining(state, waiting);
+        Collection<Move<TopicPartition>> left = plan.remaining(state, waiting);
         Set<Integer> down = left.stream()
                 .flatMap(move -> move.from().stream().anyMatch(state::isUp) ? move.to().stream() : move.from().stream())
                 .filter(id -> !state.isUp(id))

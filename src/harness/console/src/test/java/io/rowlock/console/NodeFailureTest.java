@@ -18,7 +18,14 @@ class NodeFailureTest extends InChromium {
     @Test
     void showsAKilledNodeAndRecovers() {
         try (RowlockCluster cluster = RowlockCluster.direct(
-                TestServers.freshHome("console-cluster"), 3, TestServers.nodeOptions(), id -> Map.of())) {
+                TestServers.freshHome("console-cluster"),
+                3,
+                TestServers.nodeOptions(),
+                id -> Map.of(
+                        "rowlock.broker.balancer.dead.node.ms",
+                        "1000",
+                        "rowlock.broker.balancer.check.interval.ms",
+                        "500"))) {
             cluster.start();
             try (KafkaData kafka = new KafkaData(cluster)) {
                 kafka.createTopic("orders", 3, 3);
@@ -29,8 +36,22 @@ class NodeFailureTest extends InChromium {
 
                 showsThatAnotherNodeIsDown(cluster);
                 resumesATailAfterItsOwnNodeRestarts(cluster, kafka);
+                explainsTheBalancer(cluster, kafka);
             }
         }
+    }
+
+    private void explainsTheBalancer(RowlockCluster cluster, KafkaData kafka) {
+        user.press("Balancer");
+        user.sees(".attention", "The balancer is off.");
+        kafka.createTopic("pairs", 3, 2);
+        cluster.node(2)
+                .run("cluster", "balancer", "on", "-b", cluster.bootstrap())
+                .expectSuccess();
+        cluster.node(3).kill();
+        user.seesRow("Node 3 has been down for 1 s.");
+        user.seesRow("every other node has a replica of the partition");
+        user.browser().screenshot("balancer");
     }
 
     private void chartsTheTraffic(RowlockProcess node, KafkaData kafka) {

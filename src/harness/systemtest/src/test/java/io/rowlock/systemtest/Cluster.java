@@ -252,21 +252,25 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
 
     /** The first column; 0 where it has no value. */
     List<Integer> query(String sql) {
-        return query(sql, row -> row.getInt(1));
+        return query(processes(), sql, row -> row.getInt(1));
     }
 
     /** The first column as text; each row must have one. */
     List<String> queryText(String sql) {
-        return query(sql, row -> Objects.requireNonNull(row.getString(1)));
+        return queryText(processes(), sql);
+    }
+
+    static List<String> queryText(RowlockCluster processes, String sql) {
+        return query(processes, sql, row -> Objects.requireNonNull(row.getString(1)));
     }
 
     private interface Column<T> {
         T of(ResultSet row) throws SQLException;
     }
 
-    private <T> List<T> query(String sql, Column<T> column) {
+    private static <T> List<T> query(RowlockCluster processes, String sql, Column<T> column) {
         List<T> values = new ArrayList<>();
-        try (Connection connection = processes().postgres().access().connect();
+        try (Connection connection = processes.postgres().access().connect();
                 Statement statement = connection.createStatement();
                 ResultSet rows = statement.executeQuery(sql)) {
             while (rows.next()) {

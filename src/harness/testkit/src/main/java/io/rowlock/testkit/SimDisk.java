@@ -264,6 +264,12 @@ public final class SimDisk implements Disk {
     }
 
     @Override
+    public synchronized long usedBytes(Path path) throws IOException {
+        operate();
+        return tree.usedBytes();
+    }
+
+    @Override
     public synchronized long totalBytes(Path path) throws IOException {
         operate();
         return capacityBytes;

@@ -288,12 +288,15 @@ public final class BrokerConfigs {
 
     /** Whether the setting can change at run time, as in Kafka (KIP-226). */
     public static boolean isDynamic(String name) {
-        return (DYNAMIC.contains(name) && ALL.containsKey(name)) || ReassignmentConfigs.contains(name);
+        return (DYNAMIC.contains(name) && ALL.containsKey(name))
+                || ReassignmentConfigs.contains(name)
+                || BalancerConfigs.contains(name);
     }
 
     private static List<Setting> withTopicDefaults() {
         List<Setting> all = new ArrayList<>(OWN);
         all.addAll(AuthorizationConfigs.ALL);
+        all.addAll(BalancerConfigs.ALL);
         all.addAll(GroupConfigs.brokerSettings());
         all.addAll(LeadershipConfigs.ALL);
         all.addAll(ReassignmentConfigs.ALL);

@@ -24,6 +24,7 @@ public final class BrokerSettings {
     private final CleanerValues cleaner;
     private final ReplicationValues replication;
     private final ThrottleValues throttle;
+    private final BalancerValues balancer;
     private final TopicSettings topicDefaults;
     private final GroupDefaults groupDefaults;
 
@@ -35,6 +36,7 @@ public final class BrokerSettings {
         groups = GroupValues.read(layers);
         cleaner = CleanerValues.read(layers);
         replication = ReplicationValues.read(layers);
+        balancer = BalancerValues.read(layers);
         throttle = ThrottleValues.read(layers);
         topicDefaults = new TopicSettings(layers::topicDefault);
         groupDefaults = new GroupDefaults(setting -> layers.allCandidates(List.of(setting.name())));
@@ -220,6 +222,10 @@ public final class BrokerSettings {
 
     public TransactionSettings transactions() {
         return TransactionConfigs.read(layers::intOf);
+    }
+
+    public BalancerValues balancer() {
+        return balancer;
     }
 
     public ThrottleValues throttle() {

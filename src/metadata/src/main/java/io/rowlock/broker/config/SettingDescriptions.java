@@ -11,6 +11,7 @@ final class SettingDescriptions {
 
     private static final Set<String> LISTED_ONLY_IF_SET = Set.of(
             ReassignmentConfigs.CORDONED_NODE_IDS.name(),
+            ReassignmentConfigs.RETIRING_NODE_IDS.name(),
             ReassignmentConfigs.THROTTLED_RATE.name(),
             ReplicationConfigs.LEADER_THROTTLED_RATE.name(),
             ReplicationConfigs.FOLLOWER_THROTTLED_RATE.name(),

@@ -219,6 +219,12 @@ public final class BrokerMetrics {
     public static final Metric BROKERS_FENCED = Metric.counter(
             "rowlock_elections_total", "Nodes that this node has fenced, which starts elections for their partitions");
 
+    public static final Metric BALANCER_MOVES =
+            Metric.gauge("rowlock_balancer_moves", "Running moves of the balancer, or 0 if another node is in charge");
+    public static final Metric BALANCER_REFUSALS = Metric.gauge(
+            "rowlock_balancer_refusals",
+            "Causes for which the balancer does not start moves, or 0 if another node is in charge");
+
     public static final Metric EVENT_LOOP_DELAYS = Metric.histogram(
             "rowlock_event_loop_delay_seconds", "Time that a task waits for an event loop, probed once per second");
     public static final Metric OWNER_DELAYS = Metric.histogram(
@@ -300,6 +306,8 @@ public final class BrokerMetrics {
                 SUPER_USERS_ONLY,
                 TRANSACTION_REPAIRS,
                 BROKERS_FENCED,
+                BALANCER_MOVES,
+                BALANCER_REFUSALS,
                 EVENT_LOOP_DELAYS,
                 OWNER_DELAYS);
     }

@@ -68,8 +68,10 @@ class KafkaSettingsTest {
                         .toList());
         assertThat(BrokerConfigs.all().stream()
                         .map(Setting::name)
+                        .filter(name -> !BalancerConfigs.contains(name))
                         .filter(name -> !List.of(
                                         "record.validation",
+                                        "retiring.node.ids",
                                         "cordoned.node.ids",
                                         "reassignment.throttled.rate",
                                         "super.users",

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReassignmentConfigsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"cordoned.node.ids", "reassignment.throttled.rate"})
+    @ValueSource(strings = {"cordoned.node.ids", "retiring.node.ids", "reassignment.throttled.rate"})
     void existOnlyAtRunTimeForAllNodes(String name) {
         Map<String, String> values = Map.of(name, "3");
 

@@ -8,7 +8,7 @@ import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.rules.LeaderIsolation;
-import io.rowlock.broker.cluster.store.FeatureLevelsContract;
+import io.rowlock.broker.cluster.store.BalancerContract;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.security.acl.Acl;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the leadership contracts on PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-class PostgresLeadershipTest extends FeatureLevelsContract {
+class PostgresLeadershipTest extends BalancerContract {
 
     private final AgroalDataSource dataSource;
     private final PostgresMetadataStore store;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.replication;
 
+import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Limits the replication rate of throttled replicas on this node, on either the leader or the follower side (KIP-73).
- * {@link ReassignmentConfigs#THROTTLED_RATE} is a second limit, for the replicas that reassignments add.
+ * {@link ReassignmentConfigs#THROTTLED_RATE} is a second limit, for the replicas that reassignments add. While it is not set, the
+ * balancer's rate limits the balancer's moves.
  * Replicas in the ISR are neither throttled nor counted. Thread-safe, never blocks.
  */
 public final class ReplicationThrottle {
@@ -27,6 +29,7 @@ public final class ReplicationThrottle {
 
     private final String topicSetting;
     private final LongSupplier bytesPerSecond;
+    private final LongSupplier balancerRate;
     private final Supplier<MetadataImage> image;
     private final int nodeId;
     private final ByteRate listedReplicas;
@@ -41,9 +44,15 @@ public final class ReplicationThrottle {
      * @param nodeId this node
      */
     public ReplicationThrottle(
-            String topicSetting, LongSupplier bytesPerSecond, Supplier<MetadataImage> image, int nodeId, Clock clock) {
+            String topicSetting,
+            LongSupplier bytesPerSecond,
+            LongSupplier balancerRate,
+            Supplier<MetadataImage> image,
+            int nodeId,
+            Clock clock) {
         this.topicSetting = topicSetting;
         this.bytesPerSecond = bytesPerSecond;
+        this.balancerRate = balancerRate;
         this.image = image;
         this.nodeId = nodeId;
         this.listedReplicas = new ByteRate(clock);
@@ -78,16 +87,14 @@ public final class ReplicationThrottle {
     /** Returns the rate of reassignments if one is adding this replica, otherwise {@link Long#MAX_VALUE}. */
     private long rateIfAdded(PartitionId partition, int follower) {
         MetadataImage now = image.get();
-        long rate = ReassignmentConfigs.throttledRate(now.brokerOverrides().allNodes());
-        TopicInfo topic = rate == Long.MAX_VALUE ? null : now.topic(partition.topicId());
-        if (topic == null || partition.index() >= topic.partitions().size()) {
+        PartitionInfo info = now.partition(partition);
+        if (info == null
+                || !info.addingReplicas().contains(follower)
+                || info.inSyncReplicas().contains(follower)) {
             return Long.MAX_VALUE;
         }
-        PartitionInfo info = topic.partitions().get(partition.index());
-        return info.addingReplicas().contains(follower)
-                        && !info.inSyncReplicas().contains(follower)
-                ? rate
-                : Long.MAX_VALUE;
+        long rate = ReassignmentConfigs.throttledRate(now.brokerOverrides().allNodes());
+        return rate == Long.MAX_VALUE && BalancerState.in(now).owns(partition, info) ? balancerRate.getAsLong() : rate;
     }
 
     private boolean isThrottled(PartitionId partition, int follower) {

@@ -1,8 +1,10 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.cluster.balance.BalancerChange;
 import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.IsrChange;
@@ -165,6 +167,11 @@ public final class SimulatedStore {
             @Override
             public CompletionStage<Map<PartitionId, ElectionOutcome>> elect(
                     ElectionType type, Set<PartitionId> partitions) {
+                throw new UnsupportedOperationException();
+            }
+
+            @Override
+            public CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change) {
                 throw new UnsupportedOperationException();
             }
 

@@ -114,7 +114,7 @@ class LeaderConnectionTest {
         public void onMembershipResponse(int nodeId, boolean member) {}
     };
     private final ReplicationThrottle throttle =
-            new ReplicationThrottle("none", () -> Long.MAX_VALUE, metadata::image, 1, time);
+            new ReplicationThrottle("none", () -> Long.MAX_VALUE, () -> Long.MAX_VALUE, metadata::image, 1, time);
     private final List<String> events = new ArrayList<>();
     private final LeaderConnection connection = new LeaderConnection(
             LEADER,

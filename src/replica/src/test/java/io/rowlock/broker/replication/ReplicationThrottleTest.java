@@ -35,7 +35,7 @@ class ReplicationThrottleTest {
         TopicInfo topic = new TopicInfo(TOPIC, "t", false, partitions, Map.of("throttled", replicas));
         MetadataImage image =
                 MetadataImage.EMPTY.apply(new MetadataDelta(1, true, "c", List.of(), List.of(topic), Set.of()));
-        return new ReplicationThrottle("throttled", () -> rate, () -> image, NODE, time);
+        return new ReplicationThrottle("throttled", () -> rate, () -> Long.MAX_VALUE, () -> image, NODE, time);
     }
 
     private static PartitionId partition(int index) {
@@ -92,8 +92,8 @@ class ReplicationThrottleTest {
                 Map.of(),
                 BrokerOverrides.NONE.withAllNodes(Map.of("reassignment.throttled.rate", "1000")),
                 MetadataEntries.NONE));
-        ReplicationThrottle throttle =
-                new ReplicationThrottle("throttled", () -> Long.MAX_VALUE, () -> image, NODE, time);
+        ReplicationThrottle throttle = new ReplicationThrottle(
+                "throttled", () -> Long.MAX_VALUE, () -> Long.MAX_VALUE, () -> image, NODE, time);
 
         throttle.record(partition(0), IN_SYNC, 1_000_000);
         throttle.record(partition(1), NEW, 1_000_000);

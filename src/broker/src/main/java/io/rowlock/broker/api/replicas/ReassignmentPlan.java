@@ -68,7 +68,9 @@ final class ReassignmentPlan {
             return unknown(requested, "Unable to find partition " + name + ":" + index + ".");
         }
         List<Integer> replicas = requested.replicas();
-        String problem = replicas == null ? null : Placement.problem(now, replicas);
+        String problem = replicas == null
+                ? null
+                : Placement.problem(now, replicas, topic.partitions().get(index).replicas());
         if (problem != null) {
             return new Entry(
                     requested, null, 0, new PartitionError(ErrorCode.INVALID_REPLICA_ASSIGNMENT, problem), null);

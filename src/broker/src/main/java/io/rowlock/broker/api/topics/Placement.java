@@ -142,7 +142,7 @@ public final class Placement {
     }
 
     private @Nullable String problem(int partition, List<Integer> nodes, int replicationFactor) {
-        String problem = problem(image, nodes);
+        String problem = problem(image, nodes, List.of());
         if (problem != null) {
             return problem;
         }
@@ -158,16 +158,26 @@ public final class Placement {
         return null;
     }
 
-    /** Returns the error if this replica list is invalid for any replication factor, otherwise null. */
-    public static @Nullable String problem(MetadataImage image, List<Integer> nodes) {
+    /**
+     * Returns the error if this replica list is invalid for any replication factor, otherwise null.
+     *
+     * @param current the partition's replicas, which may stay on retiring nodes
+     */
+    public static @Nullable String problem(MetadataImage image, List<Integer> nodes, List<Integer> current) {
         if (nodes.isEmpty()) {
             return "The manual partition assignment includes an empty replica list.";
         }
+        Set<Integer> retiring =
+                ReassignmentConfigs.retiring(image.brokerOverrides().allNodes());
         Set<Integer> distinct = new HashSet<>();
         for (int node : nodes.stream().sorted().toList()) {
             if (image.node(node) == null) {
                 return "The manual partition assignment includes broker " + node
                         + ", but no such broker is registered.";
+            }
+            if (retiring.contains(node) && !current.contains(node)) {
+                return "The manual partition assignment includes broker " + node
+                        + ", which is retiring. Choose another one, or run rowlock cluster uncordon " + node + ".";
             }
             if (!distinct.add(node)) {
                 return "The manual partition assignment includes the broker " + node + " more than once.";

@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  * {@code rack-1} and so on.
  */
 public final class RowlockCluster implements Brokers, AutoCloseable {
+    /** The setting that turns the balancer on. It is off here, because most tests place their replicas themselves. */
+    public static final String BALANCER = "rowlock.broker.balancer.enable";
+
     private final Path home;
     private final PostgresServer postgres;
     private final List<RowlockProcess> nodes = new ArrayList<>();
@@ -71,6 +74,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     private void add(int id, List<String> jvmOptions, Map<String, String> settings) {
         settings.put("rowlock.node-id", Integer.toString(id));
         settings.put("rowlock.rack", "rack-" + id);
+        settings.putIfAbsent(BALANCER, "false");
         postgres.access().nodeSettings().forEach(settings::putIfAbsent);
         nodes.add(RowlockProcess.in(home.resolve("node-" + id), jvmOptions, settings));
     }

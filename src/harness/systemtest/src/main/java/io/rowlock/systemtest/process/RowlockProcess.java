@@ -57,6 +57,11 @@ public final class RowlockProcess extends ServerProcess {
         settings.put(name, value);
     }
 
+    /** Removes a value from the command line, from the next start on. */
+    public void unset(String name) {
+        settings.remove(name);
+    }
+
     /** Spares the first start the set-up of its embedded PostgreSQL. A data directory that the test chose is left alone. */
     RowlockProcess withPostgresTemplate() {
         fromTemplate = !settings.containsKey("quarkus.datasource.jdbc.url")
@@ -103,7 +108,10 @@ public final class RowlockProcess extends ServerProcess {
     }
 
     private List<String> properties() {
+        // An earlier release has no balancer, and rejects its setting.
         return settings.entrySet().stream()
+                .filter(setting ->
+                        jar.equals(ProjectLayout.nodeJar()) || !setting.getKey().equals(RowlockCluster.BALANCER))
                 .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue())
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.rowlock.http.api.resources;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.rowlock.admin.BalancerStatus;
 import io.rowlock.admin.Node;
 import io.rowlock.admin.Topics;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -102,6 +103,12 @@ public final class ClusterRoutes {
                 .parameters(Parameters.PAGED)
                 .parameters(STATE)
                 .returnsPage(UnhealthyPartition.class, "by topic and partition", ClusterRoutes::unhealthy);
+        api.get("/cluster/balancer", "getBalancer", "Show the balancer's moves and refusals")
+                .description("Needs Describe on the cluster.")
+                .returns(
+                        BalancerOverview.class,
+                        "The balancer's state.",
+                        call -> BalancerOverview.of(BalancerStatus.describe(call.session(), true)));
         api.get("/cluster/throughput", "getThroughput", "Read the traffic counters of each node")
                 .description("""
                         Needs Describe on the cluster. To get a rate, divide the difference of two readings by the difference of their `timeMs`.

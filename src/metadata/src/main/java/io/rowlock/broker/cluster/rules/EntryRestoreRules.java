@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.rules;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
@@ -43,6 +44,8 @@ final class EntryRestoreRules {
             ClusterSecret.STORED.name(),
             RestoredRights.STORED.name(),
             CopyHistory.STORED.name(),
+            BalancerState.STORED.name(),
+            BalancerState.ON_BY_DEFAULT.name(),
             BackupState.STORED.name(),
             DeletedRecords.STORED.name(),
             RestoreOrigin.STORED.name(),

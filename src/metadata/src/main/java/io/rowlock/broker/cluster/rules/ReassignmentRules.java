@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.LeadershipStore;
@@ -8,9 +9,11 @@ import io.rowlock.broker.cluster.store.ReassignmentOutcome;
 import io.rowlock.broker.cluster.store.ReassignmentResult;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,15 @@ final class ReassignmentRules {
             PartitionInfo next = decision.next();
             return next == null ? row : row.with(next);
         });
+        Set<PartitionId> accepted = new HashSet<>(outcomes.keySet());
+        accepted.removeIf(id -> outcomes.get(id) != ReassignmentOutcome.ACCEPTED);
+        tx.entries().get(BalancerState.STORED).overridden(accepted).storeIn(tx.entries());
         return new ReassignmentResult(outcomes, tx.version());
+    }
+
+    /** Returns the partition after the request, or null if that is rejected or changes nothing. */
+    static @Nullable PartitionInfo after(Reassignment request, PartitionInfo p, Nodes nodes) {
+        return new ReassignmentRules(nodes).decide(request, p).next();
     }
 
     private Decision decide(Reassignment request, PartitionInfo p) {

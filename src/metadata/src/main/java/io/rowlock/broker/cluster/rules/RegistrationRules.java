@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
@@ -72,6 +73,9 @@ final class RegistrationRules {
         } else {
             rules.replaceDirectory(replaced);
         }
+        if (isNewCluster(tx) && node.features().supported().isEnabled(Feature.BALANCER)) {
+            BalancerState.turnOnByDefault(tx.entries());
+        }
         long epoch = tx.newBrokerEpoch();
         FeatureRules.onRegistered(tx.entries(), id, epoch, node.features());
         node.security().store(tx.entries(), id);
@@ -83,11 +87,19 @@ final class RegistrationRules {
         return new RegistrationResult.Registered(tx.cluster().clusterId(), epoch, tx.version());
     }
 
+    /** A cluster that was restored from a bucket has had no node either, but it has feature levels. */
+    private static boolean isNewCluster(MetadataTransaction tx) {
+        return tx.lastBrokerEpoch() == 0
+                && tx.entries().get(FeatureLevels.FINALIZED).byName().isEmpty();
+    }
+
     /**
      * See {@link MetadataStore#unregister}. The node leaves every ISR and ELR, because the next node with its id may have any data
      * directory.
+     *
+     * @param uncordon whether a node that registers with this id gets replicas again
      */
-    static UnregisterResult unregister(MetadataTransaction tx, int id) {
+    static UnregisterResult unregister(MetadataTransaction tx, int id, boolean uncordon) {
         Nodes nodes = tx.read().nodes();
         NodeInfo node = nodes.node(id);
         if (node == null) {
@@ -111,7 +123,7 @@ final class RegistrationRules {
         AuthenticatingNodes.declare(tx.entries(), id, false);
         BrokerOverrides configs = tx.read().brokerConfigs();
         BrokerOverrides uncordoned = ReassignmentConfigs.uncordon(configs, id);
-        if (!uncordoned.equals(configs)) {
+        if (uncordon && !uncordoned.equals(configs)) {
             tx.add(new MetadataChange.BrokerConfigsChanged(uncordoned));
         }
         tx.add(new MetadataChange.NodeUnregistered(id));

@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.rules;
 
+import io.rowlock.broker.cluster.balance.BalancerChange;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.AddPartitionsResult;
@@ -91,7 +92,7 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
 
     @Override
     public CompletionStage<Committed<UnregisterResult>> unregister(int nodeId) {
-        return commitOnce(tx -> RegistrationRules.unregister(tx, nodeId));
+        return commitOnce(tx -> RegistrationRules.unregister(tx, nodeId, true));
     }
 
     @Override
@@ -229,6 +230,11 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
         return WriteBatches.of(reassignments.entrySet())
                 .submit(batch -> transact(Mode.BULK_ONCE, tx -> ReassignmentRules.reassign(tx, toMap(batch))))
                 .thenApply(ReassignmentResult::merge);
+    }
+
+    @Override
+    public CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change) {
+        return commitOnce(tx -> BalancerRules.apply(tx, nodeId, brokerEpoch, change));
     }
 
     // Recovery after a restore

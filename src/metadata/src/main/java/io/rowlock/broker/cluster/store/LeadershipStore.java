@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.store;
 
+import io.rowlock.broker.cluster.balance.BalancerChange;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.time.Duration;
 import java.util.List;
@@ -119,4 +120,15 @@ public interface LeadershipStore extends RecoveryStore {
      * a target replica leads.
      */
     CompletionStage<ReassignmentResult> reassign(Map<PartitionId, Reassignment> reassignments);
+
+    /**
+     * Commits a check of the balancer. The result is false, and no partition changes, unless all of these hold:
+     * <ul>
+     *   <li>{@code brokerEpoch} is the node's current registration, and its lease is valid.
+     *   <li>The balancer's state, the dynamic broker settings and the partitions to move are those that the node saw.
+     *   <li>All target replicas are active, and no replication factor changes.
+     *   <li>No partition is recovering from a restore.
+     * </ul>
+     */
+    CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change);
 }

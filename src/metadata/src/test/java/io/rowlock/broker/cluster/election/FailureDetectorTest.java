@@ -7,11 +7,13 @@ import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.ShortLease;
+import io.rowlock.broker.cluster.balance.BalancerChange;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.Committed;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.ForwardingStore;
@@ -193,6 +195,11 @@ class FailureDetectorTest {
         public CompletionStage<Map<PartitionId, ElectionOutcome>> elect(
                 ElectionType type, Set<PartitionId> partitions) {
             return leadership.elect(type, partitions);
+        }
+
+        @Override
+        public CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change) {
+            return leadership.balance(nodeId, brokerEpoch, change);
         }
 
         @Override

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.ManualTime;
-import io.rowlock.broker.cluster.store.FeatureLevelsContract;
+import io.rowlock.broker.cluster.store.BalancerContract;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.testkit.wait.Wait;
@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class InMemoryLeadershipTest extends FeatureLevelsContract {
+class InMemoryLeadershipTest extends BalancerContract {
 
     private final ManualTime time = new ManualTime();
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(time, new FixedRandom());

@@ -51,6 +51,11 @@ public final class DirectoryContents {
         return directory.disk().totalBytes(directory.root());
     }
 
+    /** The used space of the file system. Blocks on the disk. */
+    public long usedBytes() throws IOException {
+        return directory.disk().usedBytes(directory.root());
+    }
+
     /** The usable space of the file system. Blocks on the disk. */
     public long usableBytes() throws IOException {
         return directory.disk().usableBytes(directory.root());

@@ -1,5 +1,0 @@
-/** Plans the moves of replicas and preferred leaders for a rebalance or a drain, without I/O. */
-@NullMarked
-package io.rowlock.admin.plan;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package io.rowlock.broker.balancer.plan;
+
+import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.List;
+
+/** A partition during one check. */
+final class PlannedPartition {
+
+    final PartitionId id;
+    final String topic;
+    final PartitionInfo info;
+
+    /** The replicas once its running or planned move is complete. */
+    List<Integer> target;
+
+    /** Whether this check must not change it, because it has a running or planned move. */
+    boolean busy;
+
+    PlannedPartition(TopicInfo topic, PartitionInfo info) {
+        this.id = new PartitionId(topic.id(), info.index());
+        this.topic = topic.name();
+        this.info = info;
+        this.target = info.targetReplicas();
+        this.busy = info.isReassigning();
+    }
+
+    boolean hasLeader() {
+        return info.leader() != PartitionInfo.NO_LEADER;
+    }
+
+    /** Whether it has a leader, and all its replicas are in the ISR. */
+    boolean isHealthy() {
+        return hasLeader() && info.inSyncReplicas().containsAll(target);
+    }
+
+    /** Returns the nodes that must copy the partition to reach these replicas. */
+    List<Integer> addedBy(List<Integer> replicas) {
+        return replicas.stream().filter(node -> !info.replicas().contains(node)).toList();
+    }
+
+    /** Returns a copy of the replicas in which one node takes the place of another. */
+    static List<Integer> replace(List<Integer> replicas, int from, int to) {
+        return replicas.stream().map(node -> node == from ? to : node).toList();
+    }
+}

@@ -1,0 +1,49 @@
+package io.rowlock.broker.balancer.plan;
+
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
+
+/** Ends the balancer's own moves that cannot complete. It never touches those of an operator. */
+final class StuckMoves {
+
+    private StuckMoves() {}
+
+    static void resolve(Plan plan) {
+        for (PlannedPartition partition : plan.partitions) {
+            String obstacle = partition.hasLeader() && plan.isOwn(partition) ? obstacle(plan, partition) : null;
+            if (obstacle == null) {
+                continue;
+            }
+            if (Collections.disjoint(partition.info.addingReplicas(), partition.info.inSyncReplicas())) {
+                plan.cancel(partition, "Cancelled, because " + obstacle + ".");
+            } else {
+                // Cancelling would remove an in-sync replica. The evacuation replaces the move instead.
+                partition.busy = false;
+            }
+        }
+    }
+
+    private static @Nullable String obstacle(Plan plan, PlannedPartition partition) {
+        for (int node : partition.target) {
+            String obstacle = partition.info.inSyncReplicas().contains(node) ? null : obstacle(plan, partition, node);
+            if (obstacle != null) {
+                return obstacle;
+            }
+        }
+        return null;
+    }
+
+    /** Returns why the move should not wait for this target replica, which is outside the ISR. */
+    static @Nullable String obstacle(Plan plan, PlannedPartition partition, int node) {
+        if (plan.nodes.isDead(node) || (plan.nodes.isRetiring(node) && !plan.nodes.isUp(node))) {
+            return "node " + node + " is down";
+        }
+        if (!partition.info.addingReplicas().contains(node)) {
+            return null;
+        }
+        if (plan.nodes.isCordoned(node)) {
+            return "node " + node + " takes no more replicas";
+        }
+        return plan.disks.isOverfull(node) ? "the disk of node " + node + " is full" : null;
+    }
+}

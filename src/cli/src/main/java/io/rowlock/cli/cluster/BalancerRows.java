@@ -1,0 +1,43 @@
+package io.rowlock.cli.cluster;
+
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.protocol.message.DescribeBalancerResponse;
+import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedMove;
+import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedRefusal;
+
+/** The output of {@code rowlock cluster balancer}. */
+final class BalancerRows {
+
+    private BalancerRows() {}
+
+    static Row of(DescribeBalancerResponse status) {
+        return new Row()
+                .with("state", status.state())
+                .with("retiringNodes", status.retiringNodes())
+                .with(
+                        "refusals",
+                        status.refusals().stream().map(BalancerRows::of).toList())
+                .with("moves", status.moves().stream().map(BalancerRows::of).toList());
+    }
+
+    private static Row of(DescribedRefusal refusal) {
+        boolean general = refusal.partitions() == 0;
+        return new Row()
+                .with("reason", refusal.reason())
+                .with("partitions", general ? null : refusal.partitions())
+                .with("example", general ? null : refusal.topic() + "-" + refusal.partition())
+                .with("explanation", refusal.explanation());
+    }
+
+    private static Row of(DescribedMove move) {
+        return new Row()
+                .with("topic", move.topic())
+                .with("partition", move.partition())
+                .with("from", move.from())
+                .with("to", move.to())
+                .with("bytes", move.bytes())
+                .with("state", move.state())
+                .with("reason", move.reason())
+                .with("explanation", move.explanation());
+    }
+}

@@ -1,0 +1,93 @@
+package io.rowlock.http.api.resources;
+
+import io.rowlock.http.json.Schema;
+import io.rowlock.protocol.message.DescribeBalancerResponse;
+import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedMove;
+import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedRefusal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+@Schema(name = "Balancer")
+record BalancerOverview(
+        @Schema(
+                value = "It is upgrading until all nodes support it.",
+                oneOf = {"on", "off", "upgrading"})
+        String state,
+
+        @Schema("The balancer empties them even while it is off.")
+        List<Integer> retiringNodes,
+
+        List<BalancerRefusal> refusals,
+
+        @Schema("The running moves, and the last 100 that have ended. The newest comes first.")
+        List<BalancerMove> moves) {
+
+    record BalancerRefusal(
+            String reason,
+            String explanation,
+
+            @Schema("The number of affected partitions. Null if it is not about certain partitions.") @Nullable
+            Integer partitions,
+
+            @Schema("Of the first affected partition.") @Nullable
+            String topic,
+
+            @Nullable Integer partition) {
+
+        static BalancerRefusal of(DescribedRefusal refusal) {
+            return refusal.partitions() == 0
+                    ? new BalancerRefusal(refusal.reason(), refusal.explanation(), null, null, null)
+                    : new BalancerRefusal(
+                            refusal.reason(),
+                            refusal.explanation(),
+                            refusal.partitions(),
+                            refusal.topic(),
+                            refusal.partition());
+        }
+    }
+
+    record BalancerMove(
+            long number,
+            String topic,
+            int partition,
+            List<Integer> from,
+            List<Integer> to,
+            @Schema("The estimated bytes to copy.") long bytes,
+
+            @Schema(oneOf = {"retiring-node", "dead-node", "rack", "disk", "replica-count", "leader-count"})
+            String reason,
+
+            String explanation,
+
+            @Schema(
+                    value = "An overridden move was cancelled or replaced by an operator.",
+                    oneOf = {"running", "done", "cancelled", "overridden"})
+            String state,
+
+            long startedAtMs,
+            @Nullable Long endedAtMs) {
+
+        static BalancerMove of(DescribedMove move) {
+            return new BalancerMove(
+                    move.number(),
+                    move.topic(),
+                    move.partition(),
+                    move.from(),
+                    move.to(),
+                    move.bytes(),
+                    move.reason(),
+                    move.explanation(),
+                    move.state(),
+                    move.startedAtMs(),
+                    move.endedAtMs() == 0 ? null : move.endedAtMs());
+        }
+    }
+
+    static BalancerOverview of(DescribeBalancerResponse status) {
+        return new BalancerOverview(
+                status.state(),
+                status.retiringNodes(),
+                status.refusals().stream().map(BalancerRefusal::of).toList(),
+                status.moves().stream().map(BalancerMove::of).toList());
+    }
+}

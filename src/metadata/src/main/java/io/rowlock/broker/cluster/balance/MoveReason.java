@@ -1,0 +1,16 @@
+package io.rowlock.broker.cluster.balance;
+
+/** Why the balancer moves a partition, in order of priority. */
+public enum MoveReason {
+    RETIRING_NODE,
+    DEAD_NODE,
+    RACK,
+    DISK,
+    REPLICA_COUNT,
+    LEADER_COUNT;
+
+    /** The name that is stored and shown. */
+    public String label() {
+        return Labels.of(this);
+    }
+}
