@@ -179,6 +179,8 @@ final class PartitionCheck {
         long snapshot = LogFormats.offsetOf(name, LogFormats.SNAPSHOT);
         if (snapshot >= 0) {
             checkSnapshot(file, snapshot);
+        } else if (name.equals(LogFormats.EVICTED_PRODUCERS)) {
+            checkEvictedProducers(file);
         } else if (ofMissingSegment(name, LogFormats.INDEX, bases)
                 || ofMissingSegment(name, LogFormats.TIME_INDEX, bases)
                 || ofMissingSegment(name, LogFormats.TRANSACTION_INDEX, bases)) {
@@ -206,7 +208,6 @@ final class PartitionCheck {
 
     private static boolean isKnown(String name) {
         return name.equals(LogFormats.EPOCHS)
-                || name.equals(LogFormats.EVICTED_PRODUCERS)
                 || name.equals(LogFormats.METADATA)
                 || LogFormats.offsetOf(name, LogFormats.LOG) >= 0
                 || LogFormats.offsetOf(name, LogFormats.INDEX) >= 0
@@ -226,6 +227,22 @@ final class PartitionCheck {
                         file, 0, offset, "it is not a valid producer snapshot", "delete this file; " + DROPPED));
             } else {
                 findings.add(Finding.note(file, 0, offset, "it is not a valid producer snapshot; " + DROPPED));
+            }
+        } catch (IOException e) {
+            findings.add(unreadable(file, e));
+        }
+    }
+
+    /** The file is always synced, and the node cannot re-create it. */
+    private void checkEvictedProducers(Path file) {
+        try {
+            if (LogFormats.producersIn(disk.readAll(file)) < 0) {
+                findings.add(Finding.damage(
+                        file,
+                        0,
+                        -1,
+                        "it is not a valid producer snapshot",
+                        "copy it from another replica, or delete it; without it, the retry of an evicted batch may be appended again"));
             }
         } catch (IOException e) {
             findings.add(unreadable(file, e));

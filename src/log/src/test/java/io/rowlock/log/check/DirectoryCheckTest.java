@@ -330,6 +330,15 @@ class DirectoryCheckTest {
     }
 
     @Test
+    void theProducersOfEvictedBatchesAreChecked() throws IOException {
+        write(true, true);
+        Path file = DIRECTORY.resolve("evicted-producers");
+        disk.replace(file, disk.readAll(sibling(MIDDLE, ".snapshot")));
+        disk.flipBit(file, 20, 1);
+        assertDamaged(file, 0, -1, "not a valid producer snapshot");
+    }
+
+    @Test
     void leftoversAreNamed() throws IOException {
         write(true, true);
         for (String name : List.of(
