@@ -71,9 +71,11 @@ public final class KafkaListeners {
     /** In Kafka, -1 means no limit. Here it means half of the direct memory limit, or down to a third if the rest needs the room. */
     private static long requestBytesMax(BrokerSettings settings) {
         long configured = settings.queuedMaxRequestBytes();
-        long direct = PlatformDependent.maxDirectMemory();
-        long free = direct - frameBytesMax(settings) - OTHER_DIRECT_BYTES;
-        return configured > 0 ? configured : Math.max(direct / 3, Math.min(direct / 2, free));
+        return configured > 0 ? configured : defaultBudget(PlatformDependent.maxDirectMemory(), frameBytesMax(settings));
+    }
+
+    static long defaultBudget(long directBytes, long frameBytes) {
+        return Math.max(directBytes / 3, Math.min(directBytes / 2, directBytes - frameBytes - OTHER_DIRECT_BYTES));
     }
 
     /** The memory budget of client requests. */

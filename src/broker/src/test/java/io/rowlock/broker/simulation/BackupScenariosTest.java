@@ -47,6 +47,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import java.nio.file.Path;
 
 /** Single events in the life of a backup, in a simulated cluster without other faults. */
 class BackupScenariosTest {
@@ -161,6 +162,44 @@ class BackupScenariosTest {
         advance(10);
 
         assertRetryIsRecognized();
+    }
+
+    @Test
+    void aFullDiskDoesNotLoseTheProducersOfEvictedBatches() {
+        start(BackupSimulation.TIERED);
+        assertThat(send(idempotentBatch()).errorCode()).isZero();
+        cluster.nodes.forEach(node -> node.fillDisk(0));
+        advance(20);
+        cluster.nodes.forEach(SimNode::losePower);
+        cluster.nodes.forEach(SimNode::freeDiskSpace);
+        cluster.nodes.forEach(SimNode::start);
+        advance(10);
+
+        assertThat(leader().leaderLog().startOffset()).isEqualTo(1);
+        assertRetryIsRecognized();
+    }
+
+    @Test
+    void damagedEvictedProducersDoNotKeepAPartitionFromOpening() throws IOException {
+        start(BackupSimulation.TIERED);
+        evictAnIdempotentBatch();
+        advance(2);
+        for (SimNode node : cluster.nodes) {
+            node.losePower();
+            Path directory = SimBrokerProcess.DATA.resolve("topic-0");
+            node.disk().flipAnyBit(directory.resolve("evicted-producers"));
+            for (String name : node.disk().list(directory)) {
+                if (name.endsWith(".snapshot")) {
+                    node.disk().deleteIfExists(directory.resolve(name));
+                }
+            }
+            node.start();
+        }
+        advance(10);
+
+        ProduceResponse.PartitionProduceResponse next = send("a", "1");
+        assertThat(next.errorCode()).isZero();
+        assertThat(next.baseOffset()).isEqualTo(1);
     }
 
     private void evictAnIdempotentBatch() {

@@ -42,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.cluster.image.EntryEditor;
 
 /** One process's view of the metadata store. It records each position that it sees before the process acts on it. */
 final class SimStore extends ForwardingStore implements LeadershipStore {
@@ -151,6 +152,11 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     @Override
     public CompletionStage<List<AddPartitionsResult>> addPartitions(List<NewPartitions> additions) {
         return ask(to -> to.addPartitions(additions));
+    }
+
+    @Override
+    public <T> CompletionStage<Committed<T>> updateEntries(Function<EntryEditor, T> rule) {
+        return ask(to -> to.updateEntries(rule));
     }
 
     @Override
