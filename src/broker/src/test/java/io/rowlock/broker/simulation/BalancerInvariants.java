@@ -18,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -91,8 +90,10 @@ final class BalancerInvariants implements Invariant {
         partitions(after).forEach((id, now) -> {
             PartitionInfo was = before.partition(id);
             if (was != null && !was.equals(now)) {
-                BalancerMove move =
-                        Objects.requireNonNull(BalancerState.in(after).latestMove(id));
+                BalancerMove move = BalancerState.in(after).latestMove(id);
+                if (move == null) {
+                    throw violation("the balancer changes " + was + " without an explanation");
+                }
                 world.trace(move::toString);
                 boolean cancels = move.state() == BalancerMove.State.CANCELLED;
                 world.events.count(cancels ? "cancelled moves" : move.reason().label() + " moves");

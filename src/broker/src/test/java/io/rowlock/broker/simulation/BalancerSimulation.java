@@ -80,7 +80,8 @@ public final class BalancerSimulation extends SeededSimulation {
                         Stream.of(
                                 new Fault.Kind("operator's move", 500, 1, BalancerSimulation::reassign),
                                 new Fault.Kind("retirement", 500, 10, BalancerSimulation::retire),
-                                new Fault.Kind("death", 600, 8, BalancerSimulation::die)))
+                                new Fault.Kind("death", 500, 8, BalancerSimulation::die),
+new Fault.Kind("death of a target", 300, Duration.ofMillis(50), BalancerSimulation::killTarget)))
                 .toList();
     }
 
@@ -120,6 +121,13 @@ public final class BalancerSimulation extends SeededSimulation {
                             (current, overrides) -> new ConfigChange.Decision.Replace(configs))))
                     .toCompletableFuture()
                     .join();
+        }
+    }
+
+    /** Moves take milliseconds here, so a random death would rarely meet one. */
+    private static void killTarget(FaultWindow window, SimNode node) {
+        if (window.cluster.topicInfo().partitions().stream().anyMatch(each -> each.addingReplicas().contains(node.id))) {
+            die(window, node);
         }
     }
 
