@@ -54,6 +54,7 @@ public final class Balancer {
     // Used by one stage at a time.
     private final DownNodes downNodes = new DownNodes();
     private long checkedAtNanos;
+    private long countedAtNanos;
     private boolean wasSteady;
     private @Nullable Situation idleIn;
     private int idleChecks;
@@ -62,6 +63,7 @@ public final class Balancer {
         this.node = node;
         this.membership = membership;
         this.resting = new RestingPartitions(node.clock());
+        this.countedAtNanos = node.clock().monotonicNanos();
         this.outage = new OutageLogger(node.clock(), LOG, "The balancer's check");
     }
 
@@ -166,8 +168,16 @@ public final class Balancer {
                 dead,
                 disks,
                 id -> resting.mobility(id, settings.rest()),
-                resting.covers(settings.rest()),
+                isCountDue(settings),
                 node.clock().wallMillis()));
+    }
+
+    /** Planning the counts is expensive in a large cluster. After a restart, this node also does not know yet which partitions rest. */
+    private boolean isCountDue(BalancerValues settings) {
+        long now = node.clock().monotonicNanos();
+        boolean due = resting.covers(settings.rest()) && now - countedAtNanos >= IDLE_CHECKS / 2 * settings.interval().toNanos();
+        countedAtNanos = due ? now : countedAtNanos;
+        return due;
     }
 
     private CompletionStage<Void> commit(BalancerChange change) {
@@ -191,7 +201,7 @@ public final class Balancer {
                     LOG.log(
                             System.Logger.Level.INFO,
                             "The balancer "
-                                    + (move.state() == BalancerMove.State.RUNNING ? "moves " : "no longer moves ")
+                                    + (move.state() == BalancerMove.State.RUNNING ? "moves " : "cancels the move of ")
                                     + move.topic() + "-" + move.partition().index() + " from " + move.from() + " to "
                                     + move.to() + ". " + move.explanation());
                 });

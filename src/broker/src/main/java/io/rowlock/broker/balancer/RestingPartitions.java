@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
 /**
  * Remembers when each partition was last placed, so that the balancer neither oscillates nor undoes an operator's choice at once.
@@ -62,11 +63,11 @@ final class RestingPartitions {
 
     /** A node that returns with its replicas changes nothing. */
     private static boolean hasOtherTargets(MetadataImage previous, MetadataImage next) {
-        if (!ReassignmentConfigs.cordoned(previous.brokerOverrides().allNodes())
-                .equals(ReassignmentConfigs.cordoned(next.brokerOverrides().allNodes()))) {
+        Set<Integer> cordoned = ReassignmentConfigs.cordoned(next.brokerOverrides().allNodes());
+        if (!cordoned.equals(ReassignmentConfigs.cordoned(previous.brokerOverrides().allNodes()))) {
             return true;
         }
-        return next.nodes().stream().filter(NodeInfo::isActive).anyMatch(node -> {
+        return next.nodes().stream().filter(node -> node.isActive() && !cordoned.contains(node.id())).anyMatch(node -> {
             NodeInfo before = previous.node(node.id());
             return (before == null || !before.isActive()) && !hasReplicas(previous, node.id());
         });

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import java.util.Map;
 
 class BalancePlannerTest {
 
@@ -272,6 +273,43 @@ class BalancePlannerTest {
         assertThat(cluster.partition("t", 0).inSyncReplicas()).containsExactlyInAnyOrder(0, 1, 4, 5);
         cluster.settle();
         assertThat(cluster.partition("t", 0).replicas()).containsExactlyInAnyOrder(0, 1, 3);
+    }
+
+    @Test
+    void aTargetWithABrokenDiskDoesNotBlockADrain() {
+        PlannedCluster cluster = PlannedCluster.of(4);
+        cluster.settings.putAll(Map.of("balancer.enable", "false", "balancer.max.moves", "1"));
+        cluster.create("t", 1, 0, 3);
+        cluster.set("retiring.node.ids", "3");
+        cluster.check();
+        assertThat(cluster.partition("t", 0).addingReplicas()).containsExactly(1);
+        cluster.failDisk(1);
+
+        cluster.check();
+        cluster.check();
+        assertThat(cluster.partition("t", 0).addingReplicas()).containsExactly(2);
+    }
+
+    @Test
+    void smallPartitionsMoveWhereLargeOnesDoNotFit() {
+        PlannedCluster cluster = PlannedCluster.of(1);
+        cluster.sizes.putAll(Map.of("a", 400L, "b", 1L, "c", 1L, "d", 1L));
+        cluster.sizes.keySet().forEach(topic -> cluster.create(topic, 1, 0));
+        cluster.otherBytes.put(1, 500L);
+        cluster.start(1, "");
+        cluster.settle();
+        assertThat(cluster.counts()).containsExactly(2, 2);
+    }
+
+    @Test
+    void namesAMoveThatDoesNotEnd() {
+        PlannedCluster cluster = PlannedCluster.of(3);
+        cluster.create("t", 1, 0, 2);
+        cluster.set("retiring.node.ids", "2");
+        cluster.check();
+        cluster.clock.advance(Duration.ofMinutes(61));
+        cluster.check();
+        assertThat(cluster.refusals()).anyMatch(text -> text.contains("raise balancer.throttled.rate"));
     }
 
     @Test

@@ -38,6 +38,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
 
 /** Nodes and topics in an in-memory store, on which a test runs the balancer's checks one at a time. Node 0 is in charge. */
 final class PlannedCluster {
@@ -130,6 +131,15 @@ final class PlannedCluster {
         PartitionId id =
                 new PartitionId(Objects.requireNonNull(image.topic(topic)).id(), 0);
         await(store.reassign(Map.of(id, new Reassignment(List.of(replicas), true))));
+    }
+
+    /** Takes the node's replicas offline, as a failed disk does. */
+    void failDisk(int node) {
+        Map<PartitionId, ReplicaCondition> failed = new HashMap<>();
+        image.topics().forEach(topic -> topic.partitions().stream()
+                .filter(each -> each.replicas().contains(node))
+                .forEach(each -> failed.put(new PartitionId(topic.id(), each.index()), ReplicaCondition.FAILED)));
+        await(store.reportReplicas(node, epoch(node), failed));
     }
 
     List<PartitionInfo> partitions() {

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.HashSet;
 
 /** Carries out plans until one is empty. All state is in the cluster, so the process may end at any time. */
 final class ReplicaMover {
@@ -67,7 +68,7 @@ final class ReplicaMover {
     /** Starts further moves. Returns false if the plan is complete or outdated. */
     private boolean advance(MovePlan plan, Set<Move<TopicPartition>> waiting) {
         ClusterState state = ClusterState.read(session);
-        if (waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()))) {
+        if (waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()) || isOutdated(plan, state, move))) {
             return false;
         }
         boolean complete =
@@ -78,20 +79,27 @@ final class ReplicaMover {
         }
         if (!complete) {
             report(plan, state, waiting);
-            List<Move<TopicPartition>> next = select(state, plan.stranded(), waiting);
+            List<Move<TopicPartition>> next = select(plan, state, waiting);
             reassignments.start(next);
             next.forEach(waiting::remove);
         }
         return !complete;
     }
 
-    /** A move that copies nothing, or that replaces a running one, does not count. A move to a node that is down has to wait. */
-    private List<Move<TopicPartition>> select(
-            ClusterState state, Set<TopicPartition> stranded, Set<Move<TopicPartition>> waiting) {
-        long free = movesMax
-                - state.ongoing().keySet().stream()
-                        .filter(id -> !stranded.contains(id))
-                        .count();
+    /** Whether someone else, such as the balancer, has begun to move the partition. */
+    private static boolean isOutdated(MovePlan plan, ClusterState state, Move<TopicPartition> move) {
+        return state.ongoing().containsKey(move.partition()) && !plan.state().ongoing().containsKey(move.partition());
+    }
+
+    /**
+     * A move that copies nothing, or that replaces a running one, does not count. Neither does one that the balancer has started since the
+     * plan, because it would take every free place. A move to a node that is down has to wait.
+     */
+    private List<Move<TopicPartition>> select(MovePlan plan, ClusterState state, Set<Move<TopicPartition>> waiting) {
+        Set<TopicPartition> counted = new HashSet<>(plan.state().ongoing().keySet());
+        plan.moves().forEach(move -> counted.add(move.partition()));
+        counted.removeAll(plan.stranded());
+        long free = movesMax - state.ongoing().keySet().stream().filter(counted::contains).count();
         List<Move<TopicPartition>> next = new ArrayList<>();
         for (Move<TopicPartition> move : waiting) {
             if (move.added().isEmpty() || state.ongoing().containsKey(move.partition())) {

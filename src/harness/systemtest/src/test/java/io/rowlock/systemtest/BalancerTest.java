@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Grows and shrinks a loaded cluster as {@code docs/manage/balancer.md} describes, and kills nodes in the middle of the moves. */
+/** Grows and shrinks a loaded cluster as {@code docs/manage/scale.md} describes, and kills nodes in the middle of the moves. */
 @SafetyTier
 class BalancerTest {
 

@@ -20,7 +20,7 @@ public final class BalancePlanner {
         if (enabled) {
             RackRepair.plan(plan);
             DiskRelief.plan(plan);
-            evened = CountBalance.plan(plan) ? Set.copyOf(plan.nodes.targets()) : evened;
+            evened = CountBalance.plan(plan);
         }
         return plan.toChange(evened, removal(plan));
     }

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * @param dead the nodes that have been down for {@code balancer.dead.node.ms}
  * @param disks of the nodes that have responded
  * @param mobility what may change in each partition to even out the counts
- * @param knowsRests whether {@code mobility} covers a whole rest time. It does not after a restart
+ * @param countsDue whether to check the counts even if the nodes have not changed
  */
 public record ClusterView(
         MetadataImage image,
@@ -22,5 +22,5 @@ public record ClusterView(
         Set<Integer> dead,
         Map<Integer, DiskReport> disks,
         Function<PartitionId, Mobility> mobility,
-        boolean knowsRests,
+        boolean countsDue,
         long nowMillis) {}

@@ -24,21 +24,27 @@ final class CountBalance {
     private final List<Integer> targets;
     private final Set<Integer> full = new TreeSet<>();
 
+    /** The size of the smallest partition for which a target had no room. */
+    private long smallestRejected = Long.MAX_VALUE;
+
     private CountBalance(Plan plan) {
         this.plan = plan;
         this.targets = plan.nodes.targets();
         targets.stream().filter(node -> !plan.disks.fits(node, 0, REASON)).forEach(full::add);
     }
 
-    /** Returns whether the counts are as even as they can be. */
-    static boolean plan(Plan plan) {
+    /** Returns the next {@link BalancerState#evenedNodes}. While work is left there are none, so that each check continues it. */
+    static Set<Integer> plan(Plan plan) {
         CountBalance balance = new CountBalance(plan);
-        return balance.isDue() && balance.mayRun() && balance.run();
+        if (!balance.isDue() || !balance.mayRun()) {
+            return plan.state.evenedNodes();
+        }
+        return balance.run() ? Set.copyOf(balance.targets) : Set.of();
     }
 
-    /** After a restart, the node does not know which partitions rest. It then waits a whole rest time, unless the nodes have changed. */
+    
     private boolean isDue() {
-        return targets.size() > 1 && (plan.view.knowsRests() || hasNodesChanged());
+        return targets.size() > 1 && (plan.view.countsDue() || hasNodesChanged());
     }
 
     private boolean hasNodesChanged() {
@@ -56,26 +62,37 @@ final class CountBalance {
             obstacle = "a node that is down or retiring has replicas";
         } else if (plan.partitions.stream().anyMatch(each -> each.info.isReassigning() && !plan.isOwn(each))) {
             obstacle = "an operator's reassignment is running";
-        } else if (!targets.stream().allMatch(plan.disks::hasReported)) {
-            obstacle = "a node does not respond";
+        } else if (!targets.stream().allMatch(plan::isReady)) {
+            obstacle = "a node does not respond, or has just failed a move";
         }
         if (obstacle != null && !plan.state.evenedNodes().containsAll(targets)) {
-            plan.refuse(REASON, "New nodes are not filled while " + obstacle + ".");
+            plan.refuse(REASON, "Replica counts are not evened out while " + obstacle + ".");
         }
         return obstacle == null;
     }
 
-    private boolean run() {
+    private List<Move<PlannedPartition>> moves(long bytesMax) {
         List<Assignment<PlannedPartition>> assignments = plan.partitions.stream()
-                .map(each -> new Assignment<>(each, each.topic, each.target, mobility(each)))
+                .map(each -> new Assignment<>(each, each.topic, each.target, plan.disks.size(each) > bytesMax ? Mobility.FIXED : mobility(each)))
                 .toList();
         Map<Integer, String> racks = plan.view.image().nodes().stream()
                 .collect(Collectors.toMap(NodeInfo::id, node -> plan.nodes.rack(node.id())));
-        List<Move<PlannedPartition>> moves =
-                Planner.plan(assignments, new PlanRequest(racks, Set.copyOf(targets), Set.of(), true, false, full));
-        List<Move<PlannedPartition>> copies =
-                moves.stream().filter(move -> !move.added().isEmpty()).toList();
+        return Planner.plan(assignments, new PlanRequest(racks, Set.copyOf(targets), Set.of(), true, false, full));
+    }
+
+    private static List<Move<PlannedPartition>> copies(List<Move<PlannedPartition>> moves) {
+        return moves.stream().filter(move -> !move.added().isEmpty()).toList();
+    }
+
+    /** Returns whether the counts are as even as they can be. */
+    private boolean run() {
+        List<Move<PlannedPartition>> moves = moves(Long.MAX_VALUE);
+        List<Move<PlannedPartition>> copies = copies(moves);
         copies.forEach(this::copy);
+        if (!plan.hasSteps() && smallestRejected < Long.MAX_VALUE) {
+            // The planner ignores sizes, and would choose the same large partitions at each check.
+            copies(moves(smallestRejected / 2)).forEach(this::copy);
+        }
         boolean settled = plan.partitions.stream().noneMatch(each -> each.info.isReassigning());
         if (copies.isEmpty() && settled) {
             moves.stream()
@@ -112,6 +129,7 @@ final class CountBalance {
                 .filter(node -> !plan.disks.fits(node, size, REASON))
                 .findFirst();
         if (tooFull.isPresent()) {
+smallestRejected = Math.min(smallestRejected, size);
             plan.refuse(partition, REASON, noRoom(tooFull.get()));
         } else if (!partition.isHealthy()) {
             plan.refuse(partition, REASON, "The partition moves once all its replicas are in the ISR.");

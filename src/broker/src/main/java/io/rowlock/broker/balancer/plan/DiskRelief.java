@@ -24,12 +24,12 @@ final class DiskRelief {
     }
 
     private static boolean isDeleting(Plan plan, int node) {
-        long millis = CHECKS_FOR_DELETION * plan.view.settings().interval().toMillis();
+        
         return plan.moves().stream()
                 .anyMatch(move -> move.state() == BalancerMove.State.DONE
                         && move.from().contains(node)
                         && !move.to().contains(node)
-                        && Math.abs(plan.view.nowMillis() - move.endedAtMillis()) < millis);
+                        && plan.hasJustEnded(move, CHECKS_FOR_DELETION));
     }
 
     private static void relieve(Plan plan, int node) {
@@ -47,7 +47,7 @@ final class DiskRelief {
             RackSpread spread = plan.nodes.spread(partition.target);
             long size = disks.size(partition);
             plan.nodes.targets().stream()
-                    .filter(other -> !partition.target.contains(other) && disks.fits(other, size, MoveReason.DISK))
+                    .filter(other -> !partition.target.contains(other) && plan.isReady(other) && disks.fits(other, size, MoveReason.DISK))
                     .map(other -> PlannedPartition.replace(partition.target, node, other))
                     .filter(target -> !plan.nodes.spread(target).isWorseThan(spread))
                     .min(Comparator.comparingDouble(target ->

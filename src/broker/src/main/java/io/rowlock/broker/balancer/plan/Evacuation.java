@@ -65,7 +65,7 @@ final class Evacuation {
         if (!partition.hasLeader()) {
             plan.refuse(
                     partition, reason, "The partition has no leader to copy from. Start a node that has its records.");
-        } else if (!partition.busy) {
+        } else if (!partition.busy && plan.hasFreeSlot()) {
             replace(partition, leaving, reason);
         } else if (partition.info.isReassigning() && !plan.isOwn(partition)) {
             plan.refuse(
@@ -98,7 +98,7 @@ final class Evacuation {
                     partition,
                     reason,
                     "A move cannot complete while the replica on node " + blocking.get() + " is down too.");
-        } else if (plan.hasFreeSlot()) {
+        } else {
             plan.start(partition, target, reason, String.join(" ", causes));
         }
     }
@@ -124,7 +124,7 @@ final class Evacuation {
                 .filter(other -> !target.contains(other))
                 .toList();
         List<Integer> ready = free.stream()
-                .filter(other -> nodes.isUp(other) && plan.disks.hasReported(other))
+                .filter(plan::isReady)
                 .toList();
         Integer best = ready.stream()
                 .filter(other -> plan.disks.fits(other, size, reason))
@@ -136,7 +136,7 @@ final class Evacuation {
         if (free.isEmpty()) {
             problem = "every other node has a replica of the partition, or is cordoned or dead. Add a node.";
         } else if (ready.isEmpty()) {
-            problem = "the nodes that could take it are down, or do not respond.";
+            problem = "the nodes that could take it are down, do not respond, or have just failed a move.";
         } else if (best == null) {
             problem = "it would fill each node that could take it to " + plan.disks.limitPercent(reason)
                     + " % or more. Add disk space.";

@@ -17,9 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import java.util.Collections;
+import java.util.HashSet;
 
 /** The moves and refusals of one check, and the placement that results from them. Not thread-safe. */
 final class Plan {
+
+    /** For so many intervals, the targets of a cancelled move get no other. A node with a broken disk would get them all again. */
+    private static final int CHECKS_AFTER_FAILURE = 6;
 
     final ClusterView view;
     final BalancerState state;
@@ -34,6 +39,7 @@ final class Plan {
     private final Map<List<Object>, Refusal> refusals = new LinkedHashMap<>();
     private final Map<Integer, Integer> totals = new HashMap<>();
     private final Map<String, Map<Integer, Integer>> byTopic = new HashMap<>();
+    private final Set<Integer> failedTargets = new HashSet<>();
     private long lastNumber;
     private int freeSlots;
 
@@ -50,6 +56,9 @@ final class Plan {
         for (BalancerMove move : state.moves()) {
             moves.put(move.number(), move.state() == BalancerMove.State.RUNNING ? updated(move) : move);
             lastNumber = move.number();
+            if (move.state() == BalancerMove.State.CANCELLED && hasJustEnded(move, CHECKS_AFTER_FAILURE)) {
+                move.to().stream().filter(node -> !move.from().contains(node)).forEach(failedTargets::add);
+            }
         }
         for (PlannedPartition partition : partitions) {
             count(partition, 1);
@@ -57,7 +66,7 @@ final class Plan {
                 disks.count(partition, partition.info.addingReplicas(), partition.target);
                 // A move that waits for a node copies nothing, and must not block the others.
                 boolean progresses =
-                        partition.hasLeader() && partition.target.stream().allMatch(nodes::isUp);
+                        partition.hasLeader() && partition.target.stream().allMatch(nodes::isUp) && Collections.disjoint(partition.target, partition.info.offlineReplicas());
                 freeSlots -= isOwn(partition) && progresses ? 1 : 0;
             }
         }
@@ -87,6 +96,16 @@ final class Plan {
 
     boolean isExcluded(PlannedPartition partition) {
         return view.settings().excludedTopics().contains(partition.topic);
+    }
+
+    /** Whether the move ended less than so many intervals ago. */
+    boolean hasJustEnded(BalancerMove move, int checks) {
+        return Math.abs(view.nowMillis() - move.endedAtMillis()) < checks * view.settings().interval().toMillis();
+    }
+
+    /** Whether a move to the node is likely to complete. */
+    boolean isReady(int node) {
+        return nodes.isUp(node) && disks.hasReported(node) && !failedTargets.contains(node);
     }
 
     boolean hasFreeSlot() {

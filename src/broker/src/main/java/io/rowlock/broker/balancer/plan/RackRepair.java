@@ -25,7 +25,7 @@ final class RackRepair {
             if (new RackSpread(Math.min(racks.size(), partition.target.size()), leastInFullest).equals(spread)) {
                 continue;
             }
-            if (!partition.busy
+            if (!partition.busy && plan.hasFreeSlot()
                     && partition.isHealthy()
                     && !plan.isExcluded(partition)
                     && plan.view.mobility().apply(partition.id) != Mobility.FIXED) {
@@ -49,21 +49,21 @@ final class RackRepair {
                 })
                 .toList();
         Optional<Integer> best = better.stream()
-                .filter(node -> plan.disks.fits(node, plan.disks.size(partition), MoveReason.RACK))
+                .filter(node -> plan.isReady(node) && plan.disks.fits(node, plan.disks.size(partition), MoveReason.RACK))
                 .min(Comparator.<Integer>comparingInt(node -> Collections.frequency(racks, nodes.rack(node)))
                         .thenComparing(plan.emptiestFirst(partition)));
-        if (best.isPresent() && plan.hasFreeSlot()) {
+        if (best.isPresent()) {
             plan.start(
                     partition,
                     PlannedPartition.replace(partition.target, source, best.get()),
                     MoveReason.RACK,
                     "The rack of node " + source + " has " + spread.mostInOneRack() + " of the " + racks.size()
                             + " replicas.");
-        } else if (best.isEmpty() && !better.isEmpty()) {
+        } else if (!better.isEmpty()) {
             plan.refuse(
                     partition,
                     MoveReason.RACK,
-                    "Replicas share a rack. The nodes in other racks do not respond, or would be "
+                    "Replicas share a rack. The nodes in other racks are not ready, or would be "
                             + plan.disks.limitPercent(MoveReason.RACK) + " % full or more.");
         }
     }

@@ -2,13 +2,23 @@ package io.rowlock.broker.balancer.plan;
 
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.cluster.balance.BalancerMove;
+import java.time.Duration;
 
 /** Ends the balancer's own moves that cannot complete. It never touches those of an operator. */
 final class StuckMoves {
 
+    private static final Duration SLOW = Duration.ofHours(1);
+
     private StuckMoves() {}
 
     static void resolve(Plan plan) {
+        plan.moves().stream()
+                .filter(move -> move.state() == BalancerMove.State.RUNNING && plan.view.nowMillis() - move.startedAtMillis() > SLOW.toMillis())
+                .forEach(move -> plan.refuse(
+                        move.reason(),
+                        "Further moves wait for some that have run for over an hour. If producers write faster than these"
+                                + " copy, raise balancer.throttled.rate, or lower balancer.max.moves."));
         for (PlannedPartition partition : plan.partitions) {
             String obstacle = partition.hasLeader() && plan.isOwn(partition) ? obstacle(plan, partition) : null;
             if (obstacle == null) {
@@ -37,6 +47,9 @@ final class StuckMoves {
     static @Nullable String obstacle(Plan plan, PlannedPartition partition, int node) {
         if (plan.nodes.isDead(node) || (plan.nodes.isRetiring(node) && !plan.nodes.isUp(node))) {
             return "node " + node + " is down";
+        }
+        if (partition.info.offlineReplicas().contains(node)) {
+            return "the replica on node " + node + " is offline";
         }
         if (!partition.info.addingReplicas().contains(node)) {
             return null;

@@ -105,9 +105,14 @@ public final class BalancerState {
 
     /** Returns the state that follows this one, or this one if nothing differs. It omits the oldest ended moves. */
     public BalancerState next(Set<Integer> nextEvenedNodes, List<BalancerMove> nextMoves, List<Refusal> nextRefusals) {
+        long newest = nextMoves.stream().mapToLong(BalancerMove::number).max().orElse(0);
+        // The next number follows from the newest move, so that one always stays.
         Stream<BalancerMove> history = nextMoves.stream()
                 .filter(move -> !isRunning(move))
-                .sorted(Comparator.comparingLong(BalancerMove::number).reversed())
+                .sorted(Comparator.<BalancerMove, Boolean>comparing(move -> move.number() == newest)
+                        .thenComparingLong(move -> Math.max(move.startedAtMillis(), move.endedAtMillis()))
+                        .thenComparingLong(BalancerMove::number)
+                        .reversed())
                 .limit(HISTORY_MAX);
         BalancerState next = new BalancerState(
                 sequence + 1,

@@ -18,9 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Commits a {@link BalancerChange}, if everything that it was planned from still holds. */
 final class BalancerRules {
 
-    private static final Refusal RECOVERING = Refusal.general(
-            MoveReason.REPLICA_COUNT,
-            "The balancer waits until all partitions have recovered from the restore of PostgreSQL.");
+    private static final String RECOVERING = "Nothing moves until all partitions have recovered from the restore of PostgreSQL.";
 
     private BalancerRules() {}
 
@@ -35,7 +33,9 @@ final class BalancerRules {
             return false;
         }
         if (tx.read().recoveryStatus().anyRecovering()) {
-            stored.next(stored.evenedNodes(), stored.moves(), List.of(RECOVERING))
+            boolean retires = !ReassignmentConfigs.retiring(change.configs().allNodes()).isEmpty();
+            Refusal refusal = Refusal.general(retires ? MoveReason.RETIRING_NODE : MoveReason.REPLICA_COUNT, RECOVERING);
+            stored.next(stored.evenedNodes(), stored.moves(), List.of(refusal))
                     .storeIn(tx.entries());
             return false;
         }

@@ -24,6 +24,9 @@ import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import io.rowlock.broker.cluster.balance.BalancerState;
+import java.util.HashMap;
+import io.rowlock.broker.config.ReassignmentConfigs;
 
 /**
  * Writes the metadata of a backup into a store that no node has used.
@@ -39,7 +42,8 @@ public final class BucketRestoreRules {
             AuthenticatingNodes.ANY.name(),
             ClusterSecret.STORED.name(),
             RestoredRights.STORED.name(),
-            CopyHistory.STORED.name()));
+            BalancerState.STORED.name(),
+CopyHistory.STORED.name()));
 
     /** Rights that were in doubt stay so until an operator confirms them. */
     private static final RestoredRights UNCONFIRMED = new RestoredRights(1, 0, 0, 0, true, "");
@@ -58,7 +62,10 @@ public final class BucketRestoreRules {
      */
     public static void finish(MetadataTransaction tx, MetadataImage image, long nextProducerId, BackupState backup) {
         createTopics(tx, image);
-        tx.add(new BrokerConfigsChanged(image.brokerOverrides()));
+        // The new cluster's nodes with the same ids are not about to be removed.
+        Map<String, String> allNodes = new HashMap<>(image.brokerOverrides().allNodes());
+        allNodes.remove(ReassignmentConfigs.RETIRING_NODE_IDS.name());
+        tx.add(new BrokerConfigsChanged(image.brokerOverrides().withAllNodes(allNodes)));
 
         TransactionEntries entries = tx.entries();
         MetadataEntries kept = image.entries().replace(OMITTED);
