@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Path;
+import io.rowlock.broker.cluster.store.Reassignment;
 
 /** Single events in the life of a backup, in a simulated cluster without other faults. */
 class BackupScenariosTest {
@@ -396,6 +397,62 @@ class BackupScenariosTest {
 
         assertThat(BackupState.in(cluster.image()).problem()).contains("tiered topics need their records");
         assertThat(bucket.objects.keys()).isEmpty();
+    }
+
+    @Test
+    void anOutdatedCopyOfTheBucketIsAProblemUntilItIsCompleted() throws IOException {
+        start(BackupSimulation.TIERED);
+        produce("a", "1");
+        advance(1);
+        List<String> copied = List.copyOf(bucket.objects.keys());
+        produce("b", "2");
+        world.scheduler.advance(Duration.ofMillis(1_600));
+        cluster.nodes.forEach(SimNode::kill);
+        Map<String, byte[]> missing = new HashMap<>();
+        for (String key : bucket.objects.keys()) {
+            if (!copied.contains(key)) {
+                missing.put(key, bucket.objects.get(key, 0, Integer.MAX_VALUE));
+            }
+        }
+        bucket.objects.delete(List.copyOf(missing.keySet()));
+        cluster.nodes.forEach(SimNode::start);
+        advance(5);
+        assertThat(BackupState.in(cluster.image()).problem()).contains("only outdated manifests");
+
+        for (Map.Entry<String, byte[]> object : missing.entrySet()) {
+            bucket.objects.put(object.getKey(), List.of(object.getValue()));
+        }
+        advance(5);
+        assertThat(keys(backup())).containsExactly("a=1", "b=2");
+    }
+
+    @Test
+    void aLeaderWithAnotherUrlIsNotListedAndEvictsNothing() {
+        start(BackupSimulation.TIERED);
+        bucket.locations.put(2, "memory:other");
+        world.store.reassign(Map.of(first, new Reassignment(List.of(2, 3), true))).toCompletableFuture().join();
+        advance(2);
+        produce("a", "1");
+        advance(5);
+
+        assertThat(BackupState.in(cluster.image()).problem()).contains("its rowlock.object-storage.url is memory:other");
+        assertThat(leader().leaderLog().startOffset()).isZero();
+    }
+
+    @Test
+    void anEmptyPartitionThatMovesToANewNodeDoesNotWaitForTheBucket() {
+        start(Map.of());
+        world.store.reassign(Map.of(first, new Reassignment(List.of(1), true))).toCompletableFuture().join();
+        setBucketDown(true);
+        cluster.node(2).replaceDisk();
+        cluster.node(2).start();
+        advance(15);
+
+        world.store.reassign(Map.of(first, new Reassignment(List.of(2), true))).toCompletableFuture().join();
+        advance(3);
+
+        assertThat(leader().leader()).isEqualTo(2);
+        assertThat(send("a", "1").errorCode()).isZero();
     }
 
     @Test

@@ -37,6 +37,9 @@ final class SimBucket {
     /** The keys of all requests, for tests that count them. */
     final List<String> requests = new ArrayList<>();
 
+    /** The URLs of the nodes that have another one. */
+    final Map<Integer, String> locations = new HashMap<>();
+
     private final SimWorld world;
     private final SimRandom random;
     private final Map<Integer, Integer> failuresPerMille = new HashMap<>();
@@ -154,7 +157,7 @@ final class SimBucket {
 
         @Override
         public String location() {
-            return objects.location();
+            return locations.getOrDefault(nodeId, objects.location());
         }
     }
 

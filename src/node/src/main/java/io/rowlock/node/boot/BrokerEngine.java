@@ -114,6 +114,13 @@ public class BrokerEngine implements Engine {
                     "This cluster was restored from a backup, and its nodes have yet to download the records:"
                             + " set rowlock.object-storage.url as it was set for rowlock restore.");
         }
+        if (bucket == null && BackupState.holdsEvictedRecords(context.metadata().image())) {
+            // As the leader of an empty replica, the node would start a history that replaces the one in the bucket.
+            throw new StartupException(
+                    ExitCode.CONFIGURATION,
+                    "This cluster has tiered topics, whose records are in its bucket: set rowlock.object-storage.url."
+                            + " To do without the bucket, first turn off remote.storage.enable on those topics.");
+        }
         if (bucket == null) {
             return null;
         }

@@ -21,6 +21,9 @@ final class RoleManager {
     /** This node's broker epoch in the metadata image that {@link #assignment} came from. */
     private long brokerEpoch;
 
+    /** Whether a leader has added this replica to the ISR while this process ran, and it has stayed there. */
+    private boolean admitted;
+
     private boolean closing;
 
     RoleManager(
@@ -58,8 +61,19 @@ final class RoleManager {
 
     /** Stores the partition's metadata for the next {@link #update}. */
     void assign(PartitionInfo newAssignment, long newBrokerEpoch) {
+        PartitionInfo before = assignment;
+        admitted = newAssignment.inSyncReplicas().contains(environment.nodeId())
+                && (admitted || (before != null && isAdmission(before, newAssignment)));
         assignment = newAssignment;
         brokerEpoch = newBrokerEpoch;
+    }
+
+    /** An unclean election also adds a replica to the ISR, but leaves it alone there, and completes no reassignment. */
+    private boolean isAdmission(PartitionInfo before, PartitionInfo now) {
+        int self = environment.nodeId();
+        return before.leader() != PartitionInfo.NO_LEADER
+                && !before.inSyncReplicas().contains(self)
+                && (now.inSyncReplicas().size() > 1 || (before.addingReplicas().contains(self) && !now.isReassigning()));
     }
 
     /** Takes the assigned role. Does nothing if there is no assignment yet, the log is not usable, or the replica is closing. */
@@ -85,7 +99,8 @@ final class RoleManager {
                                 partition,
                                 info.leaderEpoch(),
                                 log.snapshot(),
-                                !log.openTransactions().isEmpty());
+                                !log.openTransactions().isEmpty(),
+admitted);
     }
 
     private void makeLeader(PartitionInfo info, int minInSyncReplicas) {

@@ -113,10 +113,10 @@ public final class BackupCoordinator {
     private Manifest replaceMissing(MetadataImage image, ManifestId stored) throws IOException {
         Bucket bucket = node.bucket();
         List<ManifestId> earlier = stored.number() == 0 ? List.of() : bucket.manifests(0);
-        if (earlier.isEmpty()
-                && stored.number() > 0
-                && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()))) {
-            throw new IOException("the bucket has nothing below "
+        // Replicas evict what two consecutive manifests list, so only the one before the published one has all evicted records.
+        boolean outdated = earlier.isEmpty() || earlier.get(earlier.size() - 1).number() < stored.number() - 1;
+        if (outdated && BackupState.holdsEvictedRecords(image)) {
+            throw new IOException("the bucket has " + (earlier.isEmpty() ? "nothing" : "only outdated manifests") + " below "
                     + bucket.keys().root() + ", but tiered topics need their records from there."
                     + " Correct rowlock.object-storage.url, or copy those objects to it");
         }

@@ -158,7 +158,7 @@ public final class BucketLogs implements RemoteLogs {
     }
 
     @Override
-    public boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions) {
+    public boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
         RemoteConfig config = partition.settings().remote();
         if (config.copyDisabled() && !config.tiered()) {
             return false;
@@ -167,7 +167,7 @@ public final class BucketLogs implements RemoteLogs {
         if (running != null && running.leaderEpoch() == leaderEpoch) {
             return !running.isComplete();
         }
-        boolean behind = mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions);
+        boolean behind = mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions, admitted);
         if (!behind && !manifests.isAwaited()) {
             return false;
         }
@@ -177,13 +177,13 @@ public final class BucketLogs implements RemoteLogs {
         return true;
     }
 
-    private boolean mayLackRecords(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions) {
+    private boolean mayLackRecords(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
         if (!BackupState.in(node.image()).exists()) {
             return false;
         }
         if (manifests.last().id().equals(ManifestId.NONE)) {
-            // A new data directory. Only a partition in its first epoch is known to be empty.
-            return log.endOffset() == 0 && leaderEpoch > 0;
+            // A new data directory. A partition is known to be empty only in its first epoch, or from an earlier leader.
+            return log.endOffset() == 0 && leaderEpoch > 0 && !admitted;
         }
         PartitionIndex index = index(partition);
         LinkedTopic link = partition.settings().link();

@@ -33,6 +33,7 @@ public final class ManifestCache {
     private final AtomicBoolean loading = new AtomicBoolean();
     private volatile Manifest last = Manifest.empty("");
     private volatile String problem = "";
+    private volatile boolean verified;
 
     /** Blocks on the disk. */
     public ManifestCache(BucketContext node, Disk disk, Path dataDirectory) {
@@ -70,6 +71,14 @@ public final class ManifestCache {
                 && node.clock().monotonicNanos() - awaitedUntilNanos < 0;
     }
 
+    /**
+     * Like {@link #current}, but not from the copy in the data directory. With that copy, a node that has another bucket than the others
+     * would offer its chunks. The manifest would list them, and the replicas would evict their records.
+     */
+    public @Nullable Manifest verified() {
+        return verified ? current() : null;
+    }
+
     /** Says why there is no current manifest. */
     public String absence() {
         return "it has not read the last manifest yet" + problem;
@@ -83,12 +92,13 @@ public final class ManifestCache {
     /** Starts reading the published manifest, if it is new. */
     public void refresh() {
         ManifestId wanted = published(node.image());
-        if (wanted == null || wanted.equals(last.id()) || !loading.compareAndSet(false, true)) {
+        if (wanted == null || (verified && wanted.equals(last.id())) || !loading.compareAndSet(false, true)) {
             return;
         }
         node.run(node.config().pools().control(), () -> store(node.bucket().readManifest(wanted)))
                 .thenAccept(manifest -> {
                     last = manifest;
+verified = true;
                     problem = "";
                     outage.succeeded();
                 })

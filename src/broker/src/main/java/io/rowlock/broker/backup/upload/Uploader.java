@@ -60,7 +60,12 @@ public final class Uploader {
 
     /** Serves BackupPartitions. It visits every replica. */
     public BackupPartitionsResponse offer(ReplicaManager partitions, BackupPartitionsRequest request) {
-        Manifest published = manifests.current();
+        String location = node.store().location();
+        if (!location.equals(request.location())) {
+            return new BackupPartitionsResponse()
+                    .setProblem("its rowlock.object-storage.url is " + location + ", and not " + request.location());
+        }
+        Manifest published = manifests.verified();
         if (published == null || !published.id().toString().equals(request.manifest())) {
             return new BackupPartitionsResponse().setProblem(manifests.absence());
         }

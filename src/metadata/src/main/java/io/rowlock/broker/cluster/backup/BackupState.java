@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import io.rowlock.broker.config.TieringConfigs;
 
 /**
  * The newest manifest that the cluster has published.
@@ -45,6 +46,11 @@ public record BackupState(
 
     public static BackupState in(MetadataImage image) {
         return image.entries().get(STORED);
+    }
+
+    /** Whether the bucket may have the only copy of some records. */
+    public static boolean holdsEvictedRecords(MetadataImage image) {
+        return in(image).exists() && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()));
     }
 
     /** Whether a manifest has been published. */

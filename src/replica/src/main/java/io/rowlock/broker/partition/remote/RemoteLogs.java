@@ -46,8 +46,10 @@ public interface RemoteLogs {
     /**
      * Whether an elected replica must not lead yet, because the bucket has records that it lacks. It then follows itself, receives those
      * records, and is asked again through {@link Partition#reconsiderRole}. Called by the owner.
+     *
+     * @param admitted whether the replica caught up with an earlier leader, and has been in the ISR since
      */
-    default boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions) {
+    default boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
         return false;
     }
 }
