@@ -28,6 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import io.rowlock.systemtest.process.RowlockProcess;
 
 /** Runs the commands of docs/manage/tiered-storage.md on three nodes, and kills the leader. The value of each record begins with its offset. */
 @SafetyTier
@@ -73,6 +74,7 @@ class TieredStorageGuideTest {
             write(RECORDS, 2 * RECORDS);
             assertRecords(1_000, 2 * RECORDS);
             awaitEvicted(RECORDS + RECORDS / 2);
+            assertANodeWithoutTheBucketDoesNotStart();
         });
         cluster.awaitInSync(EVENTS.topic());
         cluster.electPreferredLeaders(EVENTS.topic());
@@ -82,6 +84,16 @@ class TieredStorageGuideTest {
         shell(block("Turn tiering off", "sh"));
         Wait.until("the evicted records are deleted", () -> offset(OffsetSpec.earliest()) >= RECORDS + RECORDS / 2);
         assertRecords(offset(OffsetSpec.earliestLocal()), 2 * RECORDS);
+    }
+
+    private void assertANodeWithoutTheBucketDoesNotStart() {
+        RowlockProcess killed = cluster.processes().nodes().stream().filter(node -> !node.isAlive()).findFirst().orElseThrow();
+        List<String> names = settings.keySet().stream().filter(name -> name.startsWith("rowlock.object-storage.")).toList();
+        names.forEach(killed::unset);
+        killed.launch();
+        assertThat(killed.awaitExit(Duration.ofMinutes(2))).isEqualTo(2);
+        assertThat(killed.output()).contains("This cluster has tiered topics");
+        names.forEach(name -> killed.set(name, settings.get(name)));
     }
 
     private void assertTheViewShowsACompleteBackup(String url) throws IOException {
