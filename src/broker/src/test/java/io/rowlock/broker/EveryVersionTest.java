@@ -17,6 +17,12 @@ import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
+import io.rowlock.protocol.message.ApplyDeclarationsRequest;
+import io.rowlock.protocol.message.ApplyDeclarationsRequest.DeclaredAcl;
+import io.rowlock.protocol.message.ApplyDeclarationsRequest.DeclaredCredential;
+import io.rowlock.protocol.message.ApplyDeclarationsRequest.DeclaredQuota;
+import io.rowlock.protocol.message.ApplyDeclarationsRequest.DeclaredUser;
+import io.rowlock.protocol.message.ApplyDeclarationsResponse;
 import io.rowlock.protocol.message.CreateTopicsRequest;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.rowlock.protocol.message.CreateTopicsResponse;
@@ -38,6 +44,8 @@ import io.rowlock.protocol.message.DescribeConfigsResponse;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.DescribeScramSaltsRequest;
+import io.rowlock.protocol.message.DescribeScramSaltsResponse;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest.TopicRequest;
 import io.rowlock.protocol.message.DescribeTopicPartitionsResponse;
@@ -126,6 +134,8 @@ class EveryVersionTest {
             ApiKey.OFFSET_FETCH,
             ApiKey.OFFSET_DELETE,
             ApiKey.DELETE_RECORDS,
+            ApiKey.APPLY_DECLARATIONS,
+            ApiKey.DESCRIBE_SCRAM_SALTS,
             ApiKey.ALTER_LINK,
             ApiKey.DESCRIBE_LINKS);
 
@@ -244,10 +254,45 @@ class EveryVersionTest {
             case OFFSET_COMMIT -> offsets().commitsOffsets(version);
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
+            case APPLY_DECLARATIONS -> appliesDeclarations(version);
+            case DESCRIBE_SCRAM_SALTS -> describesSalts(version);
             case ALTER_LINK -> altersLinks(version);
             case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
         }
+    }
+
+    private void appliesDeclarations(int version) throws IOException {
+        ApplyDeclarationsResponse planned =
+                ask(ApiKey.APPLY_DECLARATIONS, version, declarations().setTopics(List.of(UNKNOWN)));
+        assertThat(planned.errorCode()).isZero();
+        assertThat(planned.changes()).extracting(change -> change.name()).containsExactly(UNKNOWN);
+
+        for (ApplyDeclarationsRequest request : List.of(
+                declarations().setOwner(""),
+                declarations().setRevision(-2),
+                declarations().setTopics(List.of("a b")),
+                declarations().setSubjects(List.of("a\0")),
+                declarations().setUsers(List.of(new DeclaredUser().setName("a"), new DeclaredUser().setName("a"))),
+                declarations()
+                        .setUsers(List.of(
+                                new DeclaredUser().setName("a").setCredentials(List.of(new DeclaredCredential())))),
+                declarations().setAcls(List.of(new DeclaredAcl())),
+                declarations().setQuotas(List.of(new DeclaredQuota())))) {
+            ApplyDeclarationsResponse invalid = ask(ApiKey.APPLY_DECLARATIONS, version, request);
+            assertThat(invalid.errorCode()).as("%s", request).isEqualTo(ErrorCode.INVALID_REQUEST.code());
+        }
+    }
+
+    private static ApplyDeclarationsRequest declarations() {
+        return new ApplyDeclarationsRequest().setOwner("shop").setValidateOnly(true);
+    }
+
+    private void describesSalts(int version) throws IOException {
+        DescribeScramSaltsResponse response =
+                ask(ApiKey.DESCRIBE_SCRAM_SALTS, version, new DescribeScramSaltsRequest().setUsers(List.of(UNKNOWN)));
+        assertThat(response.errorCode()).isZero();
+        assertThat(response.salts()).isEmpty();
     }
 
     private void altersLinks(int version) throws IOException {

@@ -29,6 +29,7 @@ import io.rowlock.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir
 import io.rowlock.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
+import io.rowlock.protocol.message.ApplyDeclarationsRequest;
 import io.rowlock.protocol.message.ConsumerGroupDescribeRequest;
 import io.rowlock.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.rowlock.protocol.message.CreateAclsRequest;
@@ -53,6 +54,7 @@ import io.rowlock.protocol.message.DescribeGroupsRequest;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLogDirsRequest;
 import io.rowlock.protocol.message.DescribeProducersRequest;
+import io.rowlock.protocol.message.DescribeScramSaltsRequest;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest;
 import io.rowlock.protocol.message.DescribeUserScramCredentialsRequest;
 import io.rowlock.protocol.message.ElectLeadersRequest;
@@ -349,6 +351,13 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setOperation(LinkOperation.SEAL.code())
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
+            case APPLY_DECLARATIONS ->
+                needs(
+                        new ApplyDeclarationsRequest().setOwner("shop").setTopics(List.of(topic)),
+                        onCluster(ALTER),
+                        onCluster(ALTER_CONFIGS));
+            case DESCRIBE_SCRAM_SALTS ->
+                needs(new DescribeScramSaltsRequest().setUsers(List.of("alice")), onCluster(ALTER));
             case DESCRIBE_LINKS -> needs(new DescribeLinksRequest(), onCluster(DESCRIBE));
             default ->
                 throw new AssertionError(

@@ -43,9 +43,13 @@ class TablesTest {
     }
 
     @Test
-    void ofRowlocksOwnApisOnlyThoseOfLinksAreForClients() {
+    void ofRowlocksOwnApisOnlyThoseOfTheCommandLineAreForClients() {
         assertThat(Arrays.stream(ApiKey.values()).filter(api -> MessageKind.isRowlocks(api) && !api.isPeerOnly()))
-                .containsExactly(ApiKey.ALTER_LINK, ApiKey.DESCRIBE_LINKS);
+                .containsExactly(
+                        ApiKey.ALTER_LINK,
+                        ApiKey.DESCRIBE_LINKS,
+                        ApiKey.APPLY_DECLARATIONS,
+                        ApiKey.DESCRIBE_SCRAM_SALTS);
     }
 
     @Test

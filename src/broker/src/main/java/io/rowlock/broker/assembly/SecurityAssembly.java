@@ -2,6 +2,7 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.acl.AclApis;
+import io.rowlock.broker.api.declaration.DeclarationApis;
 import io.rowlock.broker.api.quota.QuotaApis;
 import io.rowlock.broker.api.sasl.SaslApis;
 import io.rowlock.broker.cluster.security.RestoreLock;
@@ -46,6 +47,12 @@ public final class SecurityAssembly implements FeatureAssembly {
         SaslApis.register(apis.table(), authenticator, node::image, store, updates);
         AclApis.register(apis.table(), node::image, store, updates);
         QuotaApis.register(apis.table(), node::image, store, updates);
+        DeclarationApis.register(
+                apis.table(),
+                () -> node.catchUp().thenApply(caughtUp -> node.image()),
+                node.threads().readers(),
+                store,
+                updates);
     }
 
     @Override

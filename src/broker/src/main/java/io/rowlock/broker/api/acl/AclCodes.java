@@ -12,7 +12,7 @@ import io.rowlock.protocol.message.DescribeAclsRequest;
 import java.util.function.ToIntFunction;
 
 /** Decodes the ACLs and filters of requests. */
-final class AclCodes {
+public final class AclCodes {
 
     /** The code of each filter component that selects any value. */
     private static final byte ANY = 1;
@@ -21,7 +21,7 @@ final class AclCodes {
     private static final byte MATCH = 2;
 
     /** A request's ACL or filter is invalid. */
-    static final class InvalidAclException extends Exception {
+    public static final class InvalidAclException extends Exception {
         private static final long serialVersionUID = 1;
 
         InvalidAclException(String message) {
@@ -31,7 +31,7 @@ final class AclCodes {
 
     private AclCodes() {}
 
-    static Acl acl(AclCreation creation) throws InvalidAclException {
+    public static Acl acl(AclCreation creation) throws InvalidAclException {
         Acl acl = new Acl(
                 resourceType(creation.resourceType()),
                 patternType(creation.resourcePatternType()),

@@ -1,7 +1,7 @@
 package io.rowlock.broker.api.quota;
 
 /** A quota request or one of its entries is invalid. The message is for the client. */
-final class InvalidQuotaException extends Exception {
+public final class InvalidQuotaException extends Exception {
 
     private static final long serialVersionUID = 1;
 

@@ -15,14 +15,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the entities and values of quota requests, as Kafka does. */
-final class QuotaValidator {
+public final class QuotaValidator {
 
     /** Two names fit into the key of an entry. */
     static final int MAX_NAME_BYTES = 900;
 
     private QuotaValidator() {}
 
-    static ClientQuotas.Alteration alteration(AlterClientQuotasRequest.EntryData entry) throws InvalidQuotaException {
+    public static ClientQuotas.Alteration alteration(AlterClientQuotasRequest.EntryData entry)
+            throws InvalidQuotaException {
         Map<String, String> parts = new HashMap<>();
         for (var part : entry.entity()) {
             addPart(parts, part.entityType(), part.entityName());

@@ -27,7 +27,7 @@ public record Acl(
     public static final String WILDCARD = "*";
     public static final String ANY_PRINCIPAL = "User:*";
 
-    static Acl fromKey(List<String> key) {
+    public static Acl fromKey(List<String> key) {
         return new Acl(
                 ResourceType.valueOf(key.get(0)),
                 PatternType.valueOf(key.get(1)),
@@ -39,7 +39,7 @@ public record Acl(
     }
 
     /** The key of the stored entry, whose value lists the links that copied it. The view {@code rowlock.v_acls} reads it too. */
-    List<String> key() {
+    public List<String> key() {
         return List.of(
                 resourceType.name(),
                 patternType.name(),

@@ -21,7 +21,8 @@ public final class AclSet {
 
     private static final AclSet EMPTY = new AclSet(List.of());
 
-    static final EntryKind<AclSet> STORED = new EntryKind<>("acl", rows -> rows.isEmpty() ? EMPTY : decode(rows));
+    public static final EntryKind<AclSet> STORED =
+            new EntryKind<>("acl", rows -> rows.isEmpty() ? EMPTY : decode(rows));
 
     /** Denies everything to every principal. */
     static final AclSet DENY_ALL = new AclSet(Arrays.stream(ResourceType.values())

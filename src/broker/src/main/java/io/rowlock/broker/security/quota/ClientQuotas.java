@@ -21,7 +21,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
     private static final ClientQuotas NONE = new ClientQuotas(Map.of());
 
     /** {@code [user, client id, ip, quota key] -> [value]}. The view {@code v_quotas} reads this layout too. */
-    private static final EntryKind<ClientQuotas> KIND = new EntryKind<>("quota", ClientQuotas::decode);
+    public static final EntryKind<ClientQuotas> KIND = new EntryKind<>("quota", ClientQuotas::decode);
 
     /**
      * The quota that applies to a client.
@@ -74,7 +74,8 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
         return count <= MAX_QUOTAS;
     }
 
-    private static List<String> rowKey(QuotaEntity entity, QuotaKey key) {
+    /** The key of a quota's entry. */
+    public static List<String> rowKey(QuotaEntity entity, QuotaKey key) {
         return List.of(entity.user(), entity.clientId(), entity.ip(), key.keyName());
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects, validates and applies changes to SCRAM credentials. Each user's changes apply together or not at all. */
 public final class ScramChanges {
 
-    static final int MAX_USERS = 10_000;
+    public static final int MAX_USERS = 10_000;
     static final int MAX_NAME_BYTES = 1_000;
     private static final int MAX_SALT_BYTES = 256;
 
@@ -98,6 +98,19 @@ public final class ScramChanges {
 
     private static Result unacceptable(String message) {
         return new Result(ErrorCode.UNACCEPTABLE_CREDENTIAL, message);
+    }
+
+    /** Returns why a user's changes are invalid, or null. */
+    public @Nullable String problem(String user) {
+        Result rejection = byUser.getOrDefault(user, new Change()).rejection;
+        return rejection == null ? null : rejection.message();
+    }
+
+    /** Whether a credential that is set for the user differs from the stored one, in its password, salt or iterations. */
+    public boolean setsOtherCredentials(String user, ScramUsers stored) {
+        return byUser.getOrDefault(user, new Change()).upserted.entrySet().stream()
+                .anyMatch(next ->
+                        !next.getValue().isSameAs(stored.credentials(user).get(next.getKey())));
     }
 
     /** Describes a user's changes for the audit log, without secrets. */

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.math.BigInteger;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The stored form of one password for one SCRAM mechanism. It can verify a client, but is not enough to log in. Immutable. */
 public final class ScramCredential {
@@ -70,8 +72,15 @@ public final class ScramCredential {
         return iterations;
     }
 
-    byte[] salt() {
-        return salt;
+    public byte[] salt() {
+        return salt.clone();
+    }
+
+    boolean isSameAs(@Nullable ScramCredential other) {
+        return other != null
+                && iterations == other.iterations
+                && Arrays.equals(salt, other.salt)
+                && MessageDigest.isEqual(storedKey, other.storedKey);
     }
 
     /** Takes milliseconds, so it must not run on an event loop. */

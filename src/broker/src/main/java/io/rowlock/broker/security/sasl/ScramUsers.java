@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class ScramUsers {
 
     /** {@code [user, mechanism] -> [iterations, salt, stored key, server key]}, with bytes in Base64. */
-    static final EntryKind<ScramUsers> KIND = new EntryKind<>("scram-credential", ScramUsers::new);
+    public static final EntryKind<ScramUsers> KIND = new EntryKind<>("scram-credential", ScramUsers::new);
 
     private final Map<String, Map<ScramAlgorithm, ScramCredential>> byName = new HashMap<>();
     private final Map<ScramAlgorithm, Decoys> decoys = new EnumMap<>(ScramAlgorithm.class);

@@ -64,6 +64,7 @@ public final class SaslBroker implements AutoCloseable {
     private final int port = FreePorts.take();
     private final int plaintextPort = FreePorts.take();
     private final LogDirectory directory;
+    private final InMemoryMetadataStore store;
     private final MetadataCache metadata;
     private final Membership membership;
     private final RunningBroker broker;
@@ -72,7 +73,7 @@ public final class SaslBroker implements AutoCloseable {
             throws Exception {
         SystemClock clock = new SystemClock();
         SystemRandom random = new SystemRandom();
-        InMemoryMetadataStore store = new InMemoryMetadataStore(clock, random);
+        store = new InMemoryMetadataStore(clock, random);
         directory = LogDirectory.open(new LogEnvironment(new RealDisk(), clock, random), data);
         Map<String, Endpoint> endpoints = Map.of(
                 "client", new Endpoint(HOST, port, "SASL_PLAINTEXT"),
@@ -123,6 +124,10 @@ public final class SaslBroker implements AutoCloseable {
 
     public static String password(String user) {
         return "pässword of " + user;
+    }
+
+    public long metadataVersion() {
+        return Wait.result(store.updateEntries(entries -> true)).version();
     }
 
     public int port() {

@@ -28,6 +28,9 @@ public enum Feature {
     SHARE_GROUPS("share.version", 2),
     /** Kafka's feature. Level 1 allows streams groups (KIP-1071). */
     STREAMS_GROUPS("streams.version", 1),
+    /** Level 1 allows {@code rowlock apply}, whose requests release 80f7a89e does not serve. */
+    DECLARATIONS("rowlock.declaration.version", 1),
+
     /** Level 1 allows cluster links and sealed topics. Release 80f7a89e would not keep their topics read-only. */
     LINKS("rowlock.link.version", 1),
     /** Level 1 allows uploads to a bucket, and tiered topics. Release 80f7a89e would report its local start as the log start. */

@@ -1,0 +1,286 @@
+package io.rowlock.broker.security.declaration;
+
+import static io.rowlock.protocol.declaration.ChangeAction.ADOPT;
+import static io.rowlock.protocol.declaration.ChangeAction.CREATE;
+import static io.rowlock.protocol.declaration.ChangeAction.DELETE;
+import static io.rowlock.protocol.declaration.ChangeAction.RELEASE;
+import static io.rowlock.protocol.declaration.ChangeAction.UPDATE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.quota.ClientQuotas;
+import io.rowlock.broker.security.sasl.ScramChanges;
+import io.rowlock.broker.security.sasl.ScramUsers;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.declaration.ChangeAction;
+import io.rowlock.protocol.declaration.ObjectKind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The difference between an owner's declarations and the stored entries. Every check runs before the first write, so a transaction
+ * makes all changes or none.
+ */
+public final class DeclarationPlan {
+
+    /** Accepts any changes in {@link #apply}. */
+    public static final long ANY_CHECKSUM = -1;
+
+    /** The reason for which nothing is changed. */
+    public record Rejection(ErrorCode error, String message) {}
+
+    private final StoredEntries stored;
+    private final Declared declared;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<Consumer<EntryEditor>> writes = new ArrayList<>();
+    private boolean changesRevision;
+    private @Nullable Rejection rejection;
+
+    private DeclarationPlan(StoredEntries stored, Declared declared) {
+        this.stored = stored;
+        this.declared = declared;
+    }
+
+    public static DeclarationPlan of(StoredEntries stored, Declared declared) {
+        DeclarationPlan plan = new DeclarationPlan(stored, declared);
+        plan.checkFeatures();
+        plan.planRevision();
+        plan.planUsers();
+        plan.planAcls();
+        plan.planQuotas();
+        plan.planTombstones(plan.planNames(ObjectKind.TOPIC, declared.topics()));
+        plan.planNames(ObjectKind.SUBJECT, declared.subjects());
+        plan.changes.sort(Change.ORDER);
+        return plan;
+    }
+
+    /**
+     * Plans and writes the changes. A rule for {@code MetadataStore.updateEntries}.
+     *
+     * @param confirmed the {@link #checksum} of the changes that the user has seen
+     */
+    public static DeclarationPlan apply(EntryEditor entries, Declared declared, long confirmed) {
+        DeclarationPlan plan = of(entries::get, declared);
+        // A retry after a lost response finds nothing left to do.
+        if (confirmed != ANY_CHECKSUM && !plan.changes.isEmpty() && plan.checksum() != confirmed) {
+            plan.reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "The users, ACLs, quotas or owners have changed since the plan was made. Run the command again.");
+        }
+        if (plan.rejection == null) {
+            plan.writes.forEach(write -> write.accept(entries));
+        }
+        return plan;
+    }
+
+    public @Nullable Rejection rejection() {
+        return rejection;
+    }
+
+    public List<Change> changes() {
+        return Collections.unmodifiableList(changes);
+    }
+
+    public boolean changesRevision() {
+        return changesRevision;
+    }
+
+    public long checksum() {
+        CRC32 checksum = new CRC32();
+        changes.forEach(change -> checksum.update((change + "\n").getBytes(UTF_8)));
+        return checksum.getValue();
+    }
+
+    /** The first reason is reported. */
+    private void reject(ErrorCode error, String message) {
+        if (rejection == null) {
+            rejection = new Rejection(error, message);
+        }
+    }
+
+    private void checkFeatures() {
+        for (Feature feature : List.of(Feature.DECLARATIONS, Feature.SECURITY)) {
+            if (!stored.get(FeatureLevels.FINALIZED).isEnabled(feature)) {
+                reject(
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "Declarations need level 1 of the feature " + feature.featureName()
+                                + ". Upgrade all nodes, or raise the level with kafka-features.");
+            }
+        }
+    }
+
+    /** An equal revision is accepted, because a Job may be retried, and because Argo CD renders every release as revision 1. */
+    private void planRevision() {
+        Map<List<String>, List<String>> revisions = stored.get(Owners.REVISIONS);
+        List<String> key = List.of(declared.owner());
+        List<String> value = revisions.get(key);
+        long current = value == null ? Owners.NO_REVISION : Long.parseLong(value.get(0));
+        long next = declared.revision();
+        if (next == current || (next == Owners.NO_REVISION && !declared.resetsRevision())) {
+            return;
+        }
+        if (next < current && !declared.resetsRevision()) {
+            reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "Revision " + next + " of the owner " + declared.owner() + " is lower than the applied revision "
+                            + current + ". For a rollback or a reinstallation, pass --reset-revision.");
+        }
+        if (value == null) {
+            checkLimit(revisions.size() + 1, Owners.MAX_REVISIONS, "owners with a revision");
+        }
+        changesRevision = true;
+        Map<List<String>, List<String>> put =
+                next == Owners.NO_REVISION ? Map.of() : Map.of(key, List.of(Long.toString(next)));
+        writes.add(entries -> entries.update(Owners.REVISIONS, put, Set.of(key)));
+    }
+
+    private void planUsers() {
+        ScramUsers users = stored.get(ScramUsers.KIND);
+        OwnershipChange ownership = claim(ObjectKind.USER, declared.users(), List::of);
+        int count = users.names().size();
+        for (String user : declared.users()) {
+            boolean exists = users.names().contains(user);
+            boolean differs = declared.passwords().setsOtherCredentials(user, users);
+            if (!exists && !differs) {
+                reject(
+                        ErrorCode.RESOURCE_NOT_FOUND,
+                        "The user " + user + " does not exist, and has no password. Pass it with --secrets-dir.");
+            }
+            count += exists ? 0 : 1;
+            ChangeAction action = action(exists, differs);
+            add(
+                    ownership,
+                    List.of(user),
+                    new Change(action, ObjectKind.USER, user, action == UPDATE ? "password" : ""));
+        }
+        ScramChanges deletions = new ScramChanges();
+        for (List<String> key : ownership.lost()) {
+            String user = key.get(0);
+            boolean exists = users.names().contains(user);
+            users.credentials(user).keySet().forEach(algorithm -> deletions.delete(user, algorithm.code()));
+            count -= exists ? 1 : 0;
+            changes.add(new Change(exists ? DELETE : RELEASE, ObjectKind.USER, user, ""));
+        }
+        checkLimit(count, ScramChanges.MAX_USERS, "users");
+        writes.add(deletions::applyTo);
+        writes.add(declared.passwords()::applyTo);
+    }
+
+    private void planAcls() {
+        Set<Acl> acls = new HashSet<>(stored.get(AclSet.STORED).all());
+        OwnershipChange ownership = claim(ObjectKind.ACL, declared.acls(), Acl::key);
+        Map<List<String>, List<String>> put = new HashMap<>();
+        for (Acl acl : declared.acls()) {
+            add(ownership, acl.key(), Change.of(action(!acls.add(acl), false), acl));
+            // The empty value also takes the ACL from a link, which would otherwise remove it with its source's.
+            put.put(acl.key(), List.of());
+        }
+        for (List<String> key : ownership.lost()) {
+            Acl acl = Acl.fromKey(key);
+            changes.add(Change.of(acls.remove(acl) ? DELETE : RELEASE, acl));
+        }
+        checkLimit(acls.size(), AclRules.MAX_ACLS, "ACLs");
+        writes.add(entries -> entries.update(AclSet.STORED, put, ownership.lost()));
+    }
+
+    private void planQuotas() {
+        Map<Declared.Quota, Double> quotas = new HashMap<>();
+        stored.get(ClientQuotas.KIND)
+                .byEntity()
+                .forEach((entity, limits) ->
+                        limits.forEach((key, value) -> quotas.put(new Declared.Quota(entity, key), value)));
+        OwnershipChange ownership = claim(ObjectKind.QUOTA, declared.quotas().keySet(), Declared.Quota::storedKey);
+        List<ClientQuotas.Alteration> alterations = new ArrayList<>();
+        declared.quotas().forEach((quota, value) -> {
+            Double before = quotas.put(quota, value);
+            add(ownership, quota.storedKey(), Change.of(action(before != null, !value.equals(before)), quota, value));
+            alterations.add(new ClientQuotas.Alteration(quota.entity(), Map.of(quota.key(), value), Set.of()));
+        });
+        for (List<String> key : ownership.lost()) {
+            Declared.Quota quota = Declared.Quota.fromKey(key);
+            Double before = quotas.remove(quota);
+            changes.add(Change.of(before == null ? RELEASE : DELETE, quota, before));
+            alterations.add(new ClientQuotas.Alteration(quota.entity(), Map.of(), Set.of(quota.key())));
+        }
+        checkLimit(quotas.size(), ClientQuotas.MAX_QUOTAS, "quotas");
+        writes.add(entries -> ClientQuotas.alter(entries, alterations, false));
+    }
+
+    /** The client changes topics and subjects itself. One that is no longer declared only loses its owner. */
+    private OwnershipChange planNames(ObjectKind kind, Set<String> names) {
+        OwnershipChange ownership = claim(kind, names, List::of);
+        names.forEach(name -> add(ownership, List.of(name), new Change(ADOPT, kind, name, "")));
+        ownership.lost().forEach(key -> changes.add(new Change(RELEASE, kind, key.get(0), "")));
+        return ownership;
+    }
+
+    private void planTombstones(OwnershipChange topics) {
+        for (String topic : declared.deletedTopics()) {
+            if (topics.otherOwnerOf(List.of(topic)) != null) {
+                checkOwner(topics, List.of(topic), new Change(DELETE, ObjectKind.TOPIC, topic, ""));
+                changes.add(new Change(RELEASE, ObjectKind.TOPIC, topic, ""));
+                writes.add(entries -> entries.update(Owners.of(ObjectKind.TOPIC), Map.of(), Set.of(List.of(topic))));
+            }
+        }
+    }
+
+    private <T> OwnershipChange claim(ObjectKind kind, Set<T> objects, Function<T, List<String>> key) {
+        OwnershipChange ownership = new OwnershipChange(
+                stored, kind, declared.owner(), objects.stream().map(key).collect(Collectors.toSet()));
+        if (!ownership.fits()) {
+            rejectAsTooMany(Owners.MAX_OBJECTS, "owned objects of the kind " + kind.label());
+        }
+        writes.add(ownership::applyTo);
+        return ownership;
+    }
+
+    private static ChangeAction action(boolean exists, boolean differs) {
+        if (!exists) {
+            return CREATE;
+        }
+        return differs ? UPDATE : ADOPT;
+    }
+
+    /** Adds the change of a declared object. The adoption of an object that the owner already has is no change. */
+    private void add(OwnershipChange ownership, List<String> key, Change change) {
+        checkOwner(ownership, key, change);
+        if (change.action() != ADOPT || ownership.gains(key)) {
+            changes.add(change);
+        }
+    }
+
+    private void checkOwner(OwnershipChange ownership, List<String> key, Change change) {
+        String other = ownership.otherOwnerOf(key);
+        if (other != null && !declared.takesOver()) {
+            reject(
+                    ErrorCode.POLICY_VIOLATION,
+                    "The " + change.object() + " belongs to the owner " + other + ", not to " + declared.owner()
+                            + ". Correct --owner, or pass --take-over to move it.");
+        }
+    }
+
+    private void checkLimit(int count, int limit, String objects) {
+        if (count > limit) {
+            rejectAsTooMany(limit, objects);
+        }
+    }
+
+    private void rejectAsTooMany(int limit, String objects) {
+        reject(ErrorCode.POLICY_VIOLATION, "A cluster can have at most " + limit + " " + objects + ". Declare fewer.");
+    }
+}

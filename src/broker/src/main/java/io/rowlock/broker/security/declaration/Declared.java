@@ -1,0 +1,46 @@
+package io.rowlock.broker.security.declaration;
+
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.quota.ClientQuotas;
+import io.rowlock.broker.security.quota.QuotaEntity;
+import io.rowlock.broker.security.quota.QuotaKey;
+import io.rowlock.broker.security.sasl.ScramChanges;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Everything that one owner declares. All parts are valid.
+ *
+ * @param revision or {@link Owners#NO_REVISION}
+ * @param resetsRevision whether the revision may be lower than the stored one
+ * @param takesOver whether objects may be taken from other owners
+ * @param passwords the credentials of some of the users; the others keep theirs
+ */
+public record Declared(
+        String owner,
+        long revision,
+        boolean resetsRevision,
+        boolean takesOver,
+        Set<String> topics,
+        Set<String> deletedTopics,
+        Set<String> subjects,
+        Set<String> users,
+        ScramChanges passwords,
+        Set<Acl> acls,
+        Map<Quota, Double> quotas) {
+
+    /** One limit of one entity. */
+    public record Quota(QuotaEntity entity, QuotaKey key) {
+
+        static Quota fromKey(List<String> stored) {
+            return new Quota(
+                    new QuotaEntity(stored.get(0), stored.get(1), stored.get(2)),
+                    QuotaKey.named(stored.get(3)).orElseThrow());
+        }
+
+        List<String> storedKey() {
+            return ClientQuotas.rowKey(entity, key);
+        }
+    }
+}

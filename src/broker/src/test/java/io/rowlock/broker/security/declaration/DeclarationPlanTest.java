@@ -1,0 +1,116 @@
+package io.rowlock.broker.security.declaration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.security.acl.Acl;
+import io.rowlock.broker.security.acl.AclRules;
+import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.acl.CopiedAcls;
+import io.rowlock.broker.security.sasl.ScramChanges;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.ports.SystemRandom;
+import io.rowlock.protocol.declaration.ChangeAction;
+import io.rowlock.testkit.wait.Wait;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DeclarationPlanTest {
+
+    private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
+
+    @Test
+    void nothingIsStoredWhileTheFeatureIsOff() {
+        enable(Feature.SECURITY);
+        assertRejected(declared("shop", acls(0, 1), Set.of()), Feature.DECLARATIONS.featureName());
+    }
+
+    @Test
+    void aChangeBeyondALimitHasNoEffect() {
+        enable(Feature.SECURITY, Feature.DECLARATIONS);
+        run(entries -> AclRules.create(entries, acls(0, AclRules.MAX_ACLS - 1)));
+        assertRejected(declared("shop", acls(-2, 0), Set.of("orders")), "at most 50000 ACLs");
+        assertThat(apply(declared("shop", acls(-1, 0), Set.of())).rejection()).isNull();
+        assertThat(apply(declared("shop", acls(-2, -1), Set.of())).changes())
+                .as("a deletion makes room in the same transaction")
+                .extracting(Change::action)
+                .containsExactly(ChangeAction.DELETE, ChangeAction.CREATE);
+
+        Set<String> topics =
+                IntStream.range(0, Owners.MAX_OBJECTS).mapToObj(i -> "t" + i).collect(Collectors.toSet());
+        assertThat(apply(declared("many", Set.of(), topics)).rejection()).isNull();
+        assertRejected(declared("shop", Set.of(), Set.of("orders")), "at most 100000 owned objects");
+    }
+
+    @Test
+    void aLinkNoLongerRemovesAnAdoptedAcl() {
+        enable(Feature.SECURITY, Feature.DECLARATIONS);
+        CopiedAcls link = new CopiedAcls("source");
+        run(entries -> link.replace(entries, acls(0, 2)));
+
+        apply(declared("shop", acls(0, 1), Set.of()));
+        run(entries -> link.replace(entries, Set.of()));
+
+        assertThat(run(entries -> entries.get(AclSet.STORED)).all()).containsExactlyElementsOf(acls(0, 1));
+    }
+
+    @Test
+    void aRetryAfterALostResponseSucceeds() {
+        enable(Feature.SECURITY, Feature.DECLARATIONS);
+        Declared declared = declared("shop", acls(0, 3), Set.of());
+        long confirmed =
+                run(entries -> DeclarationPlan.of(entries::get, declared)).checksum();
+
+        for (int changes : List.of(3, 0)) {
+            DeclarationPlan plan = run(entries -> DeclarationPlan.apply(entries, declared, confirmed));
+            assertThat(plan.rejection()).isNull();
+            assertThat(plan.changes()).hasSize(changes);
+        }
+    }
+
+    private void assertRejected(Declared declared, String message) {
+        long before = version();
+        assertThat(String.valueOf(apply(declared).rejection())).contains(message);
+        assertThat(version()).isEqualTo(before);
+    }
+
+    private long version() {
+        return Wait.result(store.changesSince(0)).version();
+    }
+
+    private void enable(Feature... features) {
+        run(entries -> {
+            for (Feature feature : features) {
+                entries.update(FeatureLevels.FINALIZED, Map.of(List.of(feature.featureName()), List.of("1")), Set.of());
+            }
+            return features;
+        });
+    }
+
+    private DeclarationPlan apply(Declared declared) {
+        return run(entries -> DeclarationPlan.apply(entries, declared, DeclarationPlan.ANY_CHECKSUM));
+    }
+
+    private <T> T run(Function<EntryEditor, T> rule) {
+        return Wait.result(store.updateEntries(rule)).result();
+    }
+
+    private static Declared declared(String owner, Set<Acl> acls, Set<String> topics) {
+        return new Declared(
+                owner, 1, false, false, topics, Set.of(), Set.of(), Set.of(), new ScramChanges(), acls, Map.of());
+    }
+
+    private static Set<Acl> acls(int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> Acl.fromKey(List.of("TOPIC", "LITERAL", "topic" + i, "User:a", "*", "READ", "ALLOW")))
+                .collect(Collectors.toSet());
+    }
+}
