@@ -31,6 +31,11 @@
       <groupId>jakarta.json</groupId>
       <artifactId>jakarta.json-api</artifactId>
     </dependency>
+    <!-- The files of apply and export. Only its parser and emitter are used, which need no reflection. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
+    </dependency>
     <!-- Only for the annotation RegisterForReflection. -->
     <dependency>
       <groupId>io.quarkus</groupId>

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 /** Manages SCRAM credentials. */
 public final class Users {
 
-    private static final int ITERATIONS = 8192;
-    private static final int SALT_BYTES = 32;
+    public static final int ITERATIONS = 8192;
+    public static final int SALT_BYTES = 32;
 
     private Users() {}
 

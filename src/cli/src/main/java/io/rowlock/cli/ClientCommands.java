@@ -1,6 +1,8 @@
 package io.rowlock.cli;
 
+import io.rowlock.cli.apply.ApplyCommand;
 import io.rowlock.cli.cluster.ClusterCommand;
+import io.rowlock.cli.export.ExportCommand;
 import io.rowlock.cli.group.GroupCommand;
 import io.rowlock.cli.link.LinkCommand;
 import io.rowlock.cli.profile.ProfileCommand;
@@ -31,6 +33,8 @@ public final class ClientCommands {
                 new UserCommand(terminal),
                 new AclCommand(terminal),
                 new QuotaCommand(terminal),
+                new ApplyCommand(terminal),
+                new ExportCommand(terminal),
                 new ClusterCommand(terminal),
                 new LinkCommand(terminal),
                 new ProfileCommand(terminal));

@@ -102,6 +102,42 @@ public final class Registry {
         return call(path(subject), body, Version::read, "find the version of the registered schema " + id);
     }
 
+    /** Returns the subject's version that has the schema, or null. */
+    public @Nullable Version find(String subject, SchemaSource source) {
+        try {
+            return http.send(path(subject), source.addTo(new Row()).toJson(), Version::read);
+        } catch (RegistryException e) {
+            if (e.code() == RegistryException.SUBJECT_NOT_FOUND || e.code() == RegistryException.SCHEMA_NOT_FOUND) {
+                return null;
+            }
+            throw e.toFailure("look up the schema in " + subject);
+        }
+    }
+
+    /** Returns the subject's own compatibility level, or null if it uses the registry's. */
+    public @Nullable String compatibility(String subject) {
+        try {
+            return http.send(configPath(subject), null, JsonValue::asJsonObject).getString("compatibilityLevel", null);
+        } catch (RegistryException e) {
+            if (e.code() == RegistryException.SUBJECT_NOT_FOUND || e.code() == RegistryException.NO_SUBJECT_LEVEL) {
+                return null;
+            }
+            throw e.toFailure("get the compatibility level of " + subject);
+        }
+    }
+
+    public void setCompatibility(String subject, String level) {
+        try {
+            http.send(
+                    "PUT",
+                    configPath(subject),
+                    new Row().with("compatibility", level).toJson(),
+                    json -> json);
+        } catch (RegistryException e) {
+            throw e.toFailure("set the compatibility level of " + subject);
+        }
+    }
+
     /** Returns the reasons for which the subject's compatibility level would reject the schema. */
     public List<String> incompatibilities(String subject, SchemaSource source) {
         return call(
@@ -169,10 +205,18 @@ public final class Registry {
     }
 
     private static String path(String subject) {
+        return "/subjects/" + segment(subject);
+    }
+
+    private static String configPath(String subject) {
+        return "/config/" + segment(subject);
+    }
+
+    private static String segment(String subject) {
         if (subject.matches("\\.{0,2}")) {
             throw CommandException.usage("The subject is '" + subject + "': write a name such as orders-value.");
         }
-        return "/subjects/" + encoded(subject);
+        return encoded(subject);
     }
 
     private static String encoded(String text) {

@@ -11,6 +11,7 @@ final class RegistryException extends Exception {
     static final int FORBIDDEN = 40301;
     static final int SUBJECT_NOT_FOUND = 40401;
     static final int SCHEMA_NOT_FOUND = 40403;
+    static final int NO_SUBJECT_LEVEL = 40408;
 
     private final int status;
     private final int code;

@@ -50,10 +50,15 @@ final class RegistryHttp {
      * @param body null for a GET request
      */
     <T> T send(String path, @Nullable String body, Function<JsonValue, T> reader) throws RegistryException {
+        return send(body == null ? "GET" : "POST", path, body, reader);
+    }
+
+    <T> T send(String method, String path, @Nullable String body, Function<JsonValue, T> reader)
+            throws RegistryException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
-                return exchange(path, body, reader);
+                return exchange(method, path, body, reader);
             } catch (RegistryException e) {
                 if (!e.isRetriable() || System.nanoTime() - deadline > 0) {
                     throw e;
@@ -71,9 +76,10 @@ final class RegistryHttp {
         }
     }
 
-    private <T> T exchange(String path, @Nullable String body, Function<JsonValue, T> reader)
+    private <T> T exchange(String method, String path, @Nullable String body, Function<JsonValue, T> reader)
             throws IOException, RegistryException {
         HttpURLConnection http = open(path);
+        http.setRequestMethod(method);
         if (body != null) {
             http.setRequestProperty("Content-Type", CONTENT_TYPE);
             http.setDoOutput(true);

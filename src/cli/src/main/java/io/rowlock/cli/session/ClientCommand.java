@@ -33,11 +33,14 @@ public abstract class ClientCommand {
 
     /** Runs the action in a new session, and returns the exit code. */
     protected final int run(Consumer<ClientSession> action) {
-        return exitCode(() -> {
-            try (ClientSession session = connection().open()) {
-                action.accept(session);
-            }
-        });
+        return exitCode(() -> inSession(action));
+    }
+
+    /** Runs the action in a new session, as a part of {@link #exitCode}. */
+    protected final void inSession(Consumer<ClientSession> action) {
+        try (ClientSession session = connection().open()) {
+            action.accept(session);
+        }
     }
 
     /** Reads the connection's settings, and may ask for a password. */

@@ -16,7 +16,7 @@ import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 
 /** The registry's REST API in this process, without a login. */
-final class LocalRegistry implements AutoCloseable {
+public final class LocalRegistry implements AutoCloseable {
 
     private final Vertx vertx = Vertx.vertx();
     private final SystemScheduler scheduler = new SystemScheduler("registry-timer", failure -> {
@@ -25,7 +25,7 @@ final class LocalRegistry implements AutoCloseable {
     private final SchemaRegistry registry;
     private final int port;
 
-    LocalRegistry() throws Exception {
+    public LocalRegistry() throws Exception {
         Clock clock = new SystemClock();
         RegistryReplica replica =
                 new RegistryReplica(new LocalRegistryStore(null), clock, RegistryImage.EMPTY, image -> {});
@@ -47,7 +47,7 @@ final class LocalRegistry implements AutoCloseable {
                 .actualPort();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + port + RestApi.PATH;
     }
 

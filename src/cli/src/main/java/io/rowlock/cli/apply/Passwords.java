@@ -1,0 +1,77 @@
+package io.rowlock.cli.apply;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.admin.CommandException;
+import io.rowlock.cli.declaration.Declarations.User;
+import io.rowlock.cli.terminal.LineReader;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Terminal;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Reads passwords from a directory that has the layout of mounted Secrets. Its errors never quote a file's content. */
+final class Passwords {
+
+    private static final int BYTES_MAX = 4_096;
+
+    private Passwords() {}
+
+    /**
+     * Returns the passwords by user. A user without one keeps its stored password.
+     *
+     * @param onlyChecks whether the command may go on without the directory, because it changes nothing
+     */
+    static Map<String, byte[]> read(
+            Terminal terminal, List<User> users, @Nullable String directory, boolean onlyChecks) {
+        if (directory != null && !new File(directory).isDirectory()) {
+            throw CommandException.usage("--secrets-dir is " + directory + ", which is not a directory.");
+        }
+        Map<String, byte[]> passwords = new HashMap<>();
+        for (User user : users) {
+            File file = new File(Objects.requireNonNullElse(directory, "DIR"), user.secret() + "/" + user.key());
+            if (directory != null && !isMissing(file)) {
+                passwords.put(user.name(), terminal.read(file.getPath(), lines -> password(file, lines)));
+            } else if (user.isRequired() && (directory != null || !onlyChecks)) {
+                throw CommandException.usage(
+                        user.location() + ": The password of " + user.name() + " must be in the file " + file
+                                + (directory == null ? ". Pass --secrets-dir DIR." : ", which does not exist."));
+            }
+        }
+        if (passwords.size() < users.size()) {
+            terminal.note("The passwords of " + Output.count(users.size() - passwords.size(), "user")
+                    + " have no file, and are neither compared nor changed.");
+        }
+        return passwords;
+    }
+
+    /** A file in a directory that cannot be read is not missing. Otherwise a changed password would be ignored. */
+    private static boolean isMissing(File file) {
+        try {
+            return Files.notExists(file.toPath());
+        } catch (InvalidPathException e) {
+            throw new CommandException(CommandException.Reason.USAGE, "Cannot read " + file + ": " + e.getReason(), e);
+        }
+    }
+
+    private static byte[] password(File file, LineReader lines) {
+        byte[] password = lines.next();
+        byte[] second = lines.next();
+        if (password == null
+                || password.length == 0
+                || password.length > BYTES_MAX
+                || (second != null && (second.length > 0 || lines.next() != null))
+                || !Arrays.equals(new String(password, UTF_8).getBytes(UTF_8), password)) {
+            throw CommandException.usage(
+                    "The password in " + file + " must be one line of UTF-8, with 1 to " + BYTES_MAX + " bytes.");
+        }
+        return password;
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code apply} command. */
+@NullMarked
+package io.rowlock.cli.apply;
+
+import org.jspecify.annotations.NullMarked;

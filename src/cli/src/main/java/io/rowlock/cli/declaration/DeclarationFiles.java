@@ -1,0 +1,115 @@
+package io.rowlock.cli.declaration;
+
+import io.rowlock.admin.CommandException;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.cli.yaml.Field;
+import io.rowlock.cli.yaml.SourceText;
+import io.rowlock.cli.yaml.YamlBudget;
+import io.rowlock.cli.yaml.YamlParser;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds and reads the files of {@code rowlock apply}. */
+public final class DeclarationFiles {
+
+    private static final int ENTRIES_MAX = 100_000;
+    private static final int DIRECTORY_DEPTH_MAX = 20;
+
+    private final Terminal terminal;
+    private final YamlBudget budget = new YamlBudget();
+    private final ResourceReader resources;
+    private final Set<Path> seen = new HashSet<>();
+    private int documents;
+
+    private DeclarationFiles(Terminal terminal) {
+        this.terminal = terminal;
+        this.resources = new ResourceReader(terminal::note);
+    }
+
+    /** @param sources files, directories, or {@code -} for standard input */
+    public static Declarations read(Terminal terminal, List<String> sources) {
+        DeclarationFiles files = new DeclarationFiles(terminal);
+        for (String source : sources) {
+            if (!source.equals(Terminal.STANDARD_INPUT) && new File(source).isDirectory()) {
+                files.readDirectory(Path.of(source), 1);
+            } else {
+                files.readFile(source);
+            }
+        }
+        // A failed checkout or an empty pipe must not revoke all rights of the owner.
+        if (files.documents == 0) {
+            throw CommandException.usage("There are no resources in " + String.join(", ", sources)
+                    + ". A directory is searched for *.yaml and *.yml. To declare nothing, write"
+                    + " {apiVersion: v1, kind: List, items: []}.");
+        }
+        return files.resources.declarations();
+    }
+
+    /** A mounted ConfigMap has its files in hidden directories, and a symbolic link to each of them. */
+    private void readDirectory(Path directory, int depth) {
+        if (depth > DIRECTORY_DEPTH_MAX) {
+            throw CommandException.usage(directory + " is more than " + DIRECTORY_DEPTH_MAX + " directories deep.");
+        }
+        try (Stream<Path> entries = Files.list(directory)) {
+            for (Path entry : entries.limit(ENTRIES_MAX + 1L).sorted().toList()) {
+                String name = entry.getFileName().toString().toLowerCase(Locale.ROOT);
+                boolean isYaml = name.matches("(?s)(?!kustomization\\.).*\\.ya?ml");
+                if (name.startsWith(".") || !isNew(entry, isYaml)) {
+                    continue;
+                }
+                if (Files.isDirectory(entry)) {
+                    readDirectory(entry, depth + 1);
+                } else if (isYaml) {
+                    readFile(entry.toString());
+                }
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new CommandException(
+                    CommandException.Reason.USAGE, "Cannot read the directory " + directory + ": " + e, e);
+        }
+    }
+
+    /** Links can lead to an entry twice, or in a circle. */
+    private boolean isNew(Path entry, boolean isYaml) throws IOException {
+        boolean isNew = seen.add(isYaml || Files.isDirectory(entry) ? entry.toRealPath() : entry);
+        if (seen.size() > ENTRIES_MAX) {
+            throw CommandException.usage("The directories have more than " + ENTRIES_MAX + " entries.");
+        }
+        return isNew;
+    }
+
+    private void readFile(String file) {
+        YamlParser.parse(SourceText.read(terminal, file, budget), budget, document -> {
+            documents++;
+            resources.read(document, field -> readSchema(file, field));
+        });
+    }
+
+    /** A resource must not make the command read, and then publish, any other file of the machine. */
+    private String readSchema(String resourceFile, Field field) {
+        try {
+            Path directory =
+                    Path.of(resourceFile).toAbsolutePath().resolveSibling("").toRealPath();
+            Path file = directory.resolve(field.name()).toRealPath();
+            if (!file.startsWith(directory) || !Files.isRegularFile(file)) {
+                throw field.error("must name a file in or below the directory of this resource.");
+            }
+            SourceText source = SourceText.read(terminal, file.toString(), budget);
+            if (source.isDamaged()) {
+                throw field.error("names a file that is not UTF-8. Save it as UTF-8.");
+            }
+            return source.text();
+        } catch (IOException | InvalidPathException e) {
+            throw field.error("names a file that cannot be read: " + e);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code export} command. */
+@NullMarked
+package io.rowlock.cli.export;
+
+import org.jspecify.annotations.NullMarked;
