@@ -122,6 +122,9 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
 
         List<String> obstacles = new ArrayList<>(topics.obstacles());
         obstacles.addAll(schemas.obstacles());
+        if (!onlyChecks) {
+            obstacles.addAll(Passwords.missingFor(rights.createdUsers(), declared.users(), passwords.keySet()));
+        }
         if (!allowsDataLoss) {
             topics.dangers().forEach(danger -> obstacles.add(danger + " Pass --allow-data-loss to allow it."));
         }

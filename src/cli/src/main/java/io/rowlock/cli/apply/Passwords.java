@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads passwords from a directory that has the layout of mounted Secrets. Its errors never quote a file's content. */
@@ -50,6 +51,16 @@ final class Passwords {
                     + " have no file, and are neither compared nor changed.");
         }
         return passwords;
+    }
+
+    /** Returns a message for each new user whose password is not known. */
+    static List<String> missingFor(Set<String> created, List<User> users, Set<String> known) {
+        return users.stream()
+                .filter(user -> created.contains(user.name()) && !known.contains(user.name()))
+                .map(user -> user.location() + ": The user " + user.name()
+                        + " is new, and needs a password. Put it into the file " + user.secret() + "/" + user.key()
+                        + " below --secrets-dir.")
+                .toList();
     }
 
     /** A file in a directory that cannot be read is not missing. Otherwise a changed password would be ignored. */

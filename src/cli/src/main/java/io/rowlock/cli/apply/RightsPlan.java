@@ -81,6 +81,17 @@ final class RightsPlan {
                 .toList();
     }
 
+    Set<String> createdUsers() {
+        return users(ChangeAction.CREATE);
+    }
+
+    private Set<String> users(ChangeAction action) {
+        return steps().stream()
+                .filter(step -> step.kind() == ObjectKind.USER && step.action() == action)
+                .map(Step::name)
+                .collect(Collectors.toSet());
+    }
+
     boolean changesRevision() {
         return planned.changesRevision();
     }
@@ -88,10 +99,7 @@ final class RightsPlan {
     /** Fails if the revision has become stale, or if the changes are no longer the planned ones. */
     void execute() {
         // The stored salts only serve the comparison. A new password gets new ones.
-        Set<String> changed = steps().stream()
-                .filter(step -> step.kind() == ObjectKind.USER && step.action() == ChangeAction.UPDATE)
-                .map(Step::name)
-                .collect(Collectors.toSet());
+        Set<String> changed = users(ChangeAction.UPDATE);
         send(request.setValidateOnly(false)
                 .setPlanChecksum(planned.planChecksum())
                 .setUsers(request.users().stream()

@@ -200,7 +200,7 @@ public final class Field {
     }
 
     private @Nullable BigDecimal number(String text) {
-        if (OCTAL.matcher(text).matches()) {
+        if (scalar(TEXT_CHARS_MAX).plain() && OCTAL.matcher(text).matches()) {
             throw error("is '" + shown(text) + "', which YAML may read as an octal number. Remove the leading zeros.");
         }
         return NUMBER.matcher(text).matches() ? new BigDecimal(text.replace("_", "")).stripTrailingZeros() : null;

@@ -216,8 +216,8 @@ class DeclarationFilesTest {
 
     @Test
     void aDirectoryIsReadLikeAMountedConfigMap() throws IOException {
-        Path version =
-                Files.createDirectories(directory.resolve("..2026_01_31/team")).getParent();
+        Path version = directory.resolve("..2026_01_31");
+        Files.createDirectories(version.resolve("team"));
         Files.writeString(version.resolve("topics.yaml"), TOPIC);
         Files.writeString(version.resolve("team/users.YML"), USER);
         Files.createSymbolicLink(directory.resolve("..data"), version.getFileName());

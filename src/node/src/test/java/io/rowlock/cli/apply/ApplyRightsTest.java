@@ -28,7 +28,8 @@ class ApplyRightsTest extends OnAFreshNode {
 
     @Test
     void aPasswordIsWrittenOnlyIfItDiffers() throws IOException {
-        assertThat(unchangedBy(1, ALICE).err()).contains("alice does not exist, and has no password");
+        assertThat(unchangedBy(1, ALICE).err()).contains("<stdin>:4: The user alice is new, and needs a password");
+        unchangedBy(5, ALICE, "--check");
 
         String secrets = secrets("alice/password", "\ufefffirst p\u00e4ss\r\n");
         apply(ALICE, secrets);
@@ -83,6 +84,13 @@ class ApplyRightsTest extends OnAFreshNode {
         assertThat(run("acl list")).contains("manual", "carols").doesNotContain("orders");
         assertThat(run("quota list")).contains("consumer_byte_rate").doesNotContain("producer_byte_rate");
         unchangedBy(0, NOTHING, "--owner=shop");
+    }
+
+    @Test
+    void theCallerDoesNotDeleteItsOwnUser() {
+        apply(run("export --only rights"));
+        assertThat(apply(NOTHING).out()).containsPattern("release +user +admin").containsPattern("delete +user +bob");
+        assertThat(run("user list")).contains("admin").doesNotContain("bob");
     }
 
     @Test

@@ -33,7 +33,7 @@ record ApplyDeclarationsHandler(
             RequestContext context, ApplyDeclarationsRequest request, Consumer<ApplyDeclarationsResponse> reply) {
         Declared declared;
         try {
-            declared = DeclarationDecoder.decode(request);
+            declared = DeclarationDecoder.decode(request, context.principal().name());
         } catch (DeclarationDecoder.InvalidDeclarationException e) {
             reply.accept(failed(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
             return;

@@ -57,7 +57,7 @@ final class DeclarationDecoder {
 
     private DeclarationDecoder() {}
 
-    static Declared decode(ApplyDeclarationsRequest request) throws InvalidDeclarationException {
+    static Declared decode(ApplyDeclarationsRequest request, String caller) throws InvalidDeclarationException {
         if (!OWNER.matcher(request.owner()).matches()) {
             throw new InvalidDeclarationException(
                     "owner",
@@ -77,6 +77,7 @@ final class DeclarationDecoder {
         }
         return new Declared(
                 request.owner(),
+                caller,
                 request.revision(),
                 request.resetRevision(),
                 request.takeOver(),

@@ -51,6 +51,9 @@ public final class DeclarationPlan {
     private boolean changesRevision;
     private @Nullable Rejection rejection;
 
+    /** A new user that has no credentials. It can be planned, so that a check needs no passwords. */
+    private @Nullable String withoutPassword;
+
     private DeclarationPlan(StoredEntries stored, Declared declared) {
         this.stored = stored;
         this.declared = declared;
@@ -76,6 +79,12 @@ public final class DeclarationPlan {
      */
     public static DeclarationPlan apply(EntryEditor entries, Declared declared, long confirmed) {
         DeclarationPlan plan = of(entries::get, declared);
+        if (plan.withoutPassword != null) {
+            plan.reject(
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    "The user " + plan.withoutPassword
+                            + " does not exist, and has no password. Pass it with --secrets-dir.");
+        }
         // A retry after a lost response finds nothing left to do.
         if (confirmed != ANY_CHECKSUM && !plan.changes.isEmpty() && plan.checksum() != confirmed) {
             plan.reject(
@@ -157,9 +166,7 @@ public final class DeclarationPlan {
             boolean exists = users.names().contains(user);
             boolean differs = declared.passwords().setsOtherCredentials(user, users);
             if (!exists && !differs) {
-                reject(
-                        ErrorCode.RESOURCE_NOT_FOUND,
-                        "The user " + user + " does not exist, and has no password. Pass it with --secrets-dir.");
+                withoutPassword = user;
             }
             count += exists ? 0 : 1;
             ChangeAction action = action(exists, differs);
@@ -171,10 +178,14 @@ public final class DeclarationPlan {
         ScramChanges deletions = new ScramChanges();
         for (List<String> key : ownership.lost()) {
             String user = key.get(0);
-            boolean exists = users.names().contains(user);
-            users.credentials(user).keySet().forEach(algorithm -> deletions.delete(user, algorithm.code()));
-            count -= exists ? 1 : 0;
-            changes.add(new Change(exists ? DELETE : RELEASE, ObjectKind.USER, user, ""));
+            // An administrator who adopted an export, and then removed its own user from it, must still be able to log
+            // in.
+            boolean deletes = users.names().contains(user) && !user.equals(declared.caller());
+            if (deletes) {
+                users.credentials(user).keySet().forEach(algorithm -> deletions.delete(user, algorithm.code()));
+                count--;
+            }
+            changes.add(new Change(deletes ? DELETE : RELEASE, ObjectKind.USER, user, ""));
         }
         checkLimit(count, ScramChanges.MAX_USERS, "users");
         writes.add(deletions::applyTo);

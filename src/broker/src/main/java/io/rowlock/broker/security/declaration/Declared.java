@@ -12,6 +12,7 @@ import java.util.Set;
 /**
  * Everything that one owner declares. All parts are valid.
  *
+ * @param caller the name of the user who sent the request
  * @param revision or {@link Owners#NO_REVISION}
  * @param resetsRevision whether the revision may be lower than the stored one
  * @param takesOver whether objects may be taken from other owners
@@ -19,6 +20,7 @@ import java.util.Set;
  */
 public record Declared(
         String owner,
+        String caller,
         long revision,
         boolean resetsRevision,
         boolean takesOver,

@@ -51,6 +51,27 @@ class DeclarationPlanTest {
     }
 
     @Test
+    void aNewUserNeedsAPassword() {
+        enable(Feature.SECURITY, Feature.DECLARATIONS);
+        Set<String> none = Set.of();
+        assertRejected(
+                new Declared(
+                        "shop",
+                        "admin",
+                        1,
+                        false,
+                        false,
+                        none,
+                        none,
+                        none,
+                        Set.of("a"),
+                        new ScramChanges(),
+                        acls(0, 1),
+                        Map.of()),
+                "has no password");
+    }
+
+    @Test
     void aLinkNoLongerRemovesAnAdoptedAcl() {
         enable(Feature.SECURITY, Feature.DECLARATIONS);
         CopiedAcls link = new CopiedAcls("source");
@@ -105,7 +126,18 @@ class DeclarationPlanTest {
 
     private static Declared declared(String owner, Set<Acl> acls, Set<String> topics) {
         return new Declared(
-                owner, 1, false, false, topics, Set.of(), Set.of(), Set.of(), new ScramChanges(), acls, Map.of());
+                owner,
+                "admin",
+                1,
+                false,
+                false,
+                topics,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                new ScramChanges(),
+                acls,
+                Map.of());
     }
 
     private static Set<Acl> acls(int from, int to) {
