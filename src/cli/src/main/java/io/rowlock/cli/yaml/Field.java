@@ -25,6 +25,7 @@ public final class Field {
     private static final Pattern NUMBER =
             Pattern.compile("[-+]?(0|[1-9][0-9_]{0,30})(\\.[0-9]{1,30})?([eE][-+]?[0-9]{1,2})?");
     private static final Pattern OCTAL = Pattern.compile("[-+]?0[0-9_]+");
+    private static final Pattern PASTED = Pattern.compile("[\\u00a0\\u202f\\u200b\\ufeff]|^[\\u2018-\\u201e]");
     private static final Pattern TRUE = Pattern.compile("(?i)true|yes|on");
     private static final Pattern FALSE = Pattern.compile("(?i)false|no|off");
 
@@ -72,6 +73,7 @@ public final class Field {
             return mapping.entries();
         }
         if (!isAbsent()) {
+            checkNotPasted();
             throw error("must be a mapping, with lines such as 'name: value'.");
         }
         return Map.of();
@@ -128,7 +130,18 @@ public final class Field {
         if (scalar.text().indexOf('\0') >= 0 || !UTF_8.newEncoder().canEncode(scalar.text())) {
             throw error("has a NUL character or half of a surrogate pair.");
         }
+        checkNotPasted();
         return scalar;
+    }
+
+    /** A name with such a character looks right, but its ACL would match nothing. */
+    private void checkNotPasted() {
+        if (node instanceof YamlNode.Scalar scalar
+                && scalar.plain()
+                && PASTED.matcher(scalar.text()).find()) {
+            throw error("has a no-break space, an invisible character or a typographic quote. Type it again,"
+                    + " or put it in plain quotes if that is intended.");
+        }
     }
 
     /** The text as it is written, which may be empty. */

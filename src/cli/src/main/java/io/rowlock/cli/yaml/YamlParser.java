@@ -91,6 +91,8 @@ public final class YamlParser {
             advice = " Replace the tabs with spaces.";
         } else if (text.contains("\u00a0")) {
             advice = " Replace the no-break spaces with spaces.";
+        } else if (text.startsWith("```")) {
+            advice = " Remove the fences of Markdown.";
         } else if (text.contains("*")) {
             advice = " Write a wildcard in quotes, as \"*\".";
         } else if (e.getContextMark() != null && line(e.getContextMark()) != line) {

@@ -168,6 +168,8 @@ class DeclarationFilesTest {
             ---              | ``                  | 11: The field apiVersion is also in line 1
             `  partitions`   | `\tpartitions`      | 6: This is not valid YAML
             "*"              | *                   | 21: This is not valid YAML
+            "*"              | \u201c*\u201d       | 21: The field spec.authorization.acls[0].resource.name has a no-break space
+            name: orders     | name:\u00a0orders   | 3: The field metadata has a no-break space
             name: orders     | name: {{ .Name }}   | 4: A key must be text. If this is a template
             name: orders     | name: !!binary AA== | 4: The value has a tag
             name: orders     | name: &a [*a]       | 4: The alias has no complete anchor
