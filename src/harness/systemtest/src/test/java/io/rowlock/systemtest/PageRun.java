@@ -74,7 +74,7 @@ final class PageRun implements AutoCloseable {
                 case "sql" ->
                     CommandResult.of(command("psql -X -v ON_ERROR_STOP=1"), code)
                             .expectSuccess();
-                case "python", "java", "js", "go" -> save(code);
+                case "python", "java", "js", "go", "yaml" -> save(code);
                 case "sh" -> shell(code.strip());
                 case "console" -> queries(code).forEach(this::awaitOutput);
                 default -> throw new AssertionError("Cannot run the block " + block.group());
