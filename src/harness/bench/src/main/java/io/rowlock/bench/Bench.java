@@ -12,6 +12,7 @@ import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.report.ResultsPage;
+import io.rowlock.bench.scale.ApplyBenchmark;
 import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
@@ -38,6 +39,7 @@ public final class Bench {
                 return;
             }
             switch (what) {
+                case "apply" -> ApplyBenchmark.run(rest);
                 case "bucket" -> BucketBenchmark.run(rest);
                 case "cluster" -> ClusterBenchmark.run(rest);
                 case "commit-table-size" -> OffsetTableBenchmark.run(rest);
@@ -72,6 +74,7 @@ public final class Bench {
                 ClusterBenchmark.USAGE,
                 PartitionScaleBenchmark.USAGE,
                 HotPathBenchmark.USAGE,
+                ApplyBenchmark.USAGE,
                 BucketBenchmark.USAGE,
                 LinkBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
