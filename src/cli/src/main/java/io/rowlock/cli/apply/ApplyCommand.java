@@ -6,6 +6,7 @@ import io.rowlock.cli.declaration.DeclarationFiles;
 import io.rowlock.cli.declaration.Declarations;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.session.ClientSession;
+import io.rowlock.cli.session.Connection;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Terminal;
@@ -17,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -85,13 +88,27 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
     public Integer call() {
         int code = exitCode(() -> {
             ApplyDeclarationsRequest request = request();
-            Declarations declared = DeclarationFiles.read(
-                    terminal,
-                    Stream.concat(sources.stream(), furtherSources.stream()).toList());
-            Map<String, byte[]> passwords = Passwords.read(terminal, declared.users(), secrets, onlyChecks);
-            inSession(session -> apply(session, request, declared, passwords));
+            Connection connection = connection();
+            List<String> paths =
+                    Stream.concat(sources.stream(), furtherSources.stream()).toList();
+            // Loading the client's classes takes as long as reading 1,000 topics. The client connects with its first
+            // request.
+            CompletableFuture<Declarations> files =
+                    CompletableFuture.supplyAsync(() -> DeclarationFiles.read(terminal, paths));
+            inSession(connection, session -> {
+                Declarations declared = await(files);
+                apply(session, request, declared, Passwords.read(terminal, declared.users(), secrets, onlyChecks));
+            });
         });
         return code == 0 && hasDrift ? DRIFT : code;
+    }
+
+    private static Declarations await(CompletableFuture<Declarations> files) {
+        try {
+            return files.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof CommandException invalid ? invalid : e;
+        }
     }
 
     private ApplyDeclarationsRequest request() {

@@ -33,12 +33,12 @@ public abstract class ClientCommand {
 
     /** Runs the action in a new session, and returns the exit code. */
     protected final int run(Consumer<ClientSession> action) {
-        return exitCode(() -> inSession(action));
+        return exitCode(() -> inSession(connection(), action));
     }
 
     /** Runs the action in a new session, as a part of {@link #exitCode}. */
-    protected final void inSession(Consumer<ClientSession> action) {
-        try (ClientSession session = connection().open()) {
+    protected static void inSession(Connection connection, Consumer<ClientSession> action) {
+        try (ClientSession session = connection.open()) {
             action.accept(session);
         }
     }
