@@ -45,7 +45,12 @@ class TablesTest {
     @Test
     void ofRowlocksOwnApisOnlyThoseOfTheCommandLineAreForClients() {
         assertThat(Arrays.stream(ApiKey.values()).filter(api -> MessageKind.isRowlocks(api) && !api.isPeerOnly()))
-                .containsExactly(ApiKey.ALTER_LINK, ApiKey.DESCRIBE_LINKS, ApiKey.DESCRIBE_BALANCER);
+                .containsExactly(
+                        ApiKey.ALTER_LINK,
+                        ApiKey.DESCRIBE_LINKS,
+ApiKey.DESCRIBE_BALANCER,
+                        ApiKey.APPLY_DECLARATIONS,
+                        ApiKey.DESCRIBE_SCRAM_SALTS);
     }
 
     @Test

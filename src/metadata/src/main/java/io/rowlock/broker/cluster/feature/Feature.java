@@ -30,6 +30,9 @@ public enum Feature {
     STREAMS_GROUPS("streams.version", 1),
     /** Level 1 allows the balancer. Release 80f7a89e would place replicas on retiring nodes, and not throttle its moves. */
     BALANCER("rowlock.balancer.version", 1),
+    /** Level 1 allows {@code rowlock apply}, whose requests release 80f7a89e does not serve. */
+    DECLARATIONS("rowlock.declaration.version", 1),
+
     /** Level 1 allows cluster links and sealed topics. Release 80f7a89e would not keep their topics read-only. */
     LINKS("rowlock.link.version", 1),
     /** Level 1 allows uploads to a bucket, and tiered topics. Release 80f7a89e would report its local start as the log start. */
