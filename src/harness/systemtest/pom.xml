@@ -151,6 +151,12 @@
       <artifactId>rowlock-embedded</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Kafka's clients parse OAuth tokens with it. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>

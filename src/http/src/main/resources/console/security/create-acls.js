@@ -41,7 +41,8 @@ export function createAcls() {
       label: 'Create',
       async run(fields) {
         const { resourceType, resourceName = 'kafka-cluster', patternType, permission } = fields
-        const principal = fields.principal.includes(':') ? fields.principal : `User:${fields.principal}`
+        const hasType = fields.principal.includes(':') && !fields.principal.startsWith('system:serviceaccount:')
+        const principal = hasType ? fields.principal : `User:${fields.principal}`
         const acls = OPERATIONS[resourceType]
           .filter(operation => fields[operation])
           .map(operation => ({ principal, resourceType, resourceName, patternType, operation, permission, host: fields.host || '*' }))

@@ -5,8 +5,10 @@ import io.rowlock.client.internal.security.Mechanism;
 import io.rowlock.client.internal.security.OAuthBearerMechanism;
 import io.rowlock.client.internal.security.PlainMechanism;
 import io.rowlock.client.internal.security.ScramMechanism;
+import io.rowlock.client.internal.security.TokenFile;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,16 @@ public final class SaslConfig {
      */
     public static SaslConfig oauthBearer(Supplier<String> tokens) {
         return new SaslConfig(new OAuthBearerMechanism(tokens::get, Map.of()));
+    }
+
+    /**
+     * {@code OAUTHBEARER} with the token in a file, such as that of a Kubernetes service account. Each login reads the file again.
+     * This method reads it too, to check it, so it must not run on an event loop.
+     */
+    public static SaslConfig tokenFile(Path file) {
+        TokenFile tokens = new TokenFile(file);
+        var unused = tokens.get();
+        return new SaslConfig(new OAuthBearerMechanism(tokens, Map.of()));
     }
 
     /**

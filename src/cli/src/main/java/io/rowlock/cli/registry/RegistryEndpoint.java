@@ -5,12 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.session.Connection;
 import io.rowlock.client.admin.BrokerAddress;
+import io.rowlock.client.internal.security.TokenFile;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.StreamTokenizer;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -86,6 +88,11 @@ final class RegistryEndpoint {
         }
         String login = properties.get("basic.auth.user.info");
         if (login == null && protocol(properties).startsWith("SASL")) {
+            String tokenUrl = properties.getOrDefault(Connection.TOKEN_URL, "").strip();
+            if (tokenUrl.startsWith("file:")
+                    && properties.getOrDefault("sasl.mechanism", "").strip().equals("OAUTHBEARER")) {
+                return "Bearer " + new TokenFile(Path.of(URI.create(tokenUrl))).get();
+            }
             Map<String, String> jaas = jaasOptions(properties.getOrDefault(Connection.JAAS_CONFIG, ""));
             login = jaas.containsKey("password") ? jaas.get("username") + ":" + jaas.get("password") : null;
         }

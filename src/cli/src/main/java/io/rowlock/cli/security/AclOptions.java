@@ -92,7 +92,8 @@ final class AclOptions {
     Predicate<AclBinding> filter() {
         List<Resource> resources = resources();
         List<AclOperation> selected = operations();
-        return acl -> (principal == null || qualified(principal).equals(acl.principal()))
+        return acl -> (principal == null
+                        || List.of(principal, qualified(principal)).contains(acl.principal()))
                 && (selected.isEmpty() || selected.contains(acl.operation()))
                 && (resources.isEmpty() || resources.contains(new Resource(acl.resourceType(), acl.resourceName())))
                 && (!prefixed || acl.patternType() == PatternType.PREFIXED)
@@ -105,7 +106,8 @@ final class AclOptions {
     }
 
     private static String qualified(String name) {
-        return name.contains(":") ? name : "User:" + name;
+        // The name of a Kubernetes service account has colons, but no type.
+        return name.contains(":") && !name.startsWith("system:serviceaccount:") ? name : "User:" + name;
     }
 
     private List<Resource> resources() {

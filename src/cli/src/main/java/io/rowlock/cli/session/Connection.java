@@ -17,6 +17,7 @@ public final class Connection {
     public static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
     public static final String PROTOCOL = "security.protocol";
     public static final String JAAS_CONFIG = "sasl.jaas.config";
+    public static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";
     public static final String REGISTRY_URL = "schema.registry.url";
 
     private final Map<String, String> properties;

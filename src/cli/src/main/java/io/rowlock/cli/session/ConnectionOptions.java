@@ -25,6 +25,8 @@ public final class ConnectionOptions {
     private static final String BOOTSTRAP_SERVER = "ROWLOCK_CLI_BOOTSTRAP_SERVER";
     private static final String CONFIG = "ROWLOCK_CLI_CONFIG";
     private static final String PROFILE = "ROWLOCK_CLI_PROFILE";
+    private static final String TOKEN_FILE = "ROWLOCK_CLI_TOKEN_FILE";
+    private static final String MECHANISM = "sasl.mechanism";
     private static final Duration TIMEOUT_MAX = Duration.ofDays(1);
 
     private interface Variables {
@@ -106,6 +108,15 @@ public final class ConnectionOptions {
             description = "A saved connection: see rowlock profile. Default: " + PROFILE + ".")
     @Nullable
     String profile;
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            order = 109,
+            description = "Log in with the OAuth token in this file. Default: " + TOKEN_FILE + ".")
+    @Nullable
+    Path tokenFile;
 
     Connection resolve(Terminal terminal) {
         Map<String, String> properties = Connection.checked(() -> properties(terminal));
@@ -191,7 +202,7 @@ public final class ConnectionOptions {
         set(properties, Connection.REGISTRY_URL, registryUrl, variables.get("ROWLOCK_CLI_REGISTRY_URL"));
         set(properties, Profiles.TIMEOUT, timeout, null);
         if (mechanism != null) {
-            properties.put("sasl.mechanism", mechanism.toUpperCase(Locale.ROOT));
+            properties.put(MECHANISM, mechanism.toUpperCase(Locale.ROOT));
         }
         if (trusted != null) {
             properties.remove("ssl.truststore.certificates");
@@ -201,16 +212,39 @@ public final class ConnectionOptions {
         String protocol =
                 properties.getOrDefault(Connection.PROTOCOL, "").strip().toUpperCase(Locale.ROOT);
         boolean encrypts = tls || trusted != null || protocol.endsWith("SSL");
-        String name = user != null ? user : variables.get("ROWLOCK_CLI_USER");
-        if (name != null) {
-            properties.put(Profiles.USER, name);
-            properties.remove(Connection.JAAS_CONFIG);
-            properties.putIfAbsent("sasl.mechanism", "SCRAM-SHA-512");
-        }
-        if (name != null || encrypts) {
-            boolean logsIn = name != null || protocol.startsWith("SASL");
+        boolean setsLogin = overrideLogin(properties, variables);
+        if (setsLogin || encrypts) {
+            boolean logsIn = setsLogin || protocol.startsWith("SASL");
             properties.put(Connection.PROTOCOL, (logsIn ? "SASL_" : "") + (encrypts ? "SSL" : "PLAINTEXT"));
         }
+    }
+
+    /** Returns whether an option or a variable names a user or a token. Either option overrides both variables. */
+    private boolean overrideLogin(Map<String, String> properties, Variables variables) {
+        String name = user;
+        String token = tokenFile == null ? null : tokenFile.toString();
+        if (name == null && token == null) {
+            name = variables.get("ROWLOCK_CLI_USER");
+            token = variables.get(TOKEN_FILE);
+        }
+        if (name != null && token != null) {
+            throw CommandException.usage("Log in with only one of a user and a token file.");
+        }
+        if (name != null) {
+            properties.put(Profiles.USER, name);
+            if (properties.remove(Connection.TOKEN_URL) != null) {
+                properties.remove(MECHANISM, "OAUTHBEARER");
+            }
+            properties.putIfAbsent(MECHANISM, "SCRAM-SHA-512");
+        } else if (token != null) {
+            properties.remove(Profiles.USER);
+            properties.put(MECHANISM, "OAUTHBEARER");
+            properties.put(Connection.TOKEN_URL, Path.of(token).toUri().toString());
+        } else {
+            return false;
+        }
+        properties.remove(Connection.JAAS_CONFIG);
+        return true;
     }
 
     private static void set(

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.client.ClientSecurity;
 import io.rowlock.client.TlsConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,6 +34,17 @@ class SecurityAttributesTest {
         attributes.put(
                 "sasl.jaas.config",
                 "a.OAuthBearerLoginModule required clientId='a' clientSecret='b' extension_pool='c';");
+        assertThat(map()).hasToString("SASL_SSL with OAUTHBEARER");
+    }
+
+    @Test
+    void mapsATokenFile(@TempDir Path directory) throws IOException {
+        Path file = directory.resolve("token");
+        attributes.remove("sasl.jaas.config");
+        attributes.put("sasl.mechanism", "OAUTHBEARER");
+        attributes.put("sasl.oauthbearer.token.endpoint.url", "file:" + file);
+        assertThatThrownBy(this::map).hasMessageContaining("cannot read the token file " + file);
+        Files.writeString(file, "token");
         assertThat(map()).hasToString("SASL_SSL with OAUTHBEARER");
     }
 

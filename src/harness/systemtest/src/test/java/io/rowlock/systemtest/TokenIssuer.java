@@ -21,16 +21,19 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** An OAuth provider that signs tokens and serves its JWKS over HTTPS on the loopback address. */
 final class TokenIssuer implements AutoCloseable {
     private final KeyPair keys;
     private final HttpsServer server;
     private final Path trustStore;
+    private final TestCertificate authority;
+    private volatile @Nullable String requiredToken;
 
     /** @param trustStore the file that is written for the node, with the authority of the server's certificate */
     TokenIssuer(Path trustStore) throws IOException, GeneralSecurityException {
-        TestCertificate authority = TestCertificate.authority("CN=authority of the issuer");
+        authority = TestCertificate.authority("CN=authority of the issuer");
         this.trustStore = TestCertificate.write(authority.trustStore(), trustStore);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(authority.issue("CN=issuer").keyManagers().getKeyManagers(), null, null);
@@ -45,11 +48,26 @@ final class TokenIssuer implements AutoCloseable {
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/jwks", exchange -> {
             try (exchange) {
+                String required = requiredToken;
+                String sent = exchange.getRequestHeaders().getFirst("Authorization");
+                if (required != null && !("Bearer " + required).equals(sent)) {
+                    exchange.sendResponseHeaders(401, -1);
+                    return;
+                }
                 exchange.sendResponseHeaders(200, jwks.length);
                 exchange.getResponseBody().write(jwks);
             }
         });
         server.start();
+    }
+
+    /** Serves the JWKS only for this bearer token from now on, as Kubernetes' API server does. */
+    void requireToken(String token) {
+        requiredToken = token;
+    }
+
+    String authorityPem() throws GeneralSecurityException {
+        return authority.certificatePem();
     }
 
     /** Returns the settings of a node that accepts this provider's tokens. */
@@ -70,8 +88,11 @@ final class TokenIssuer implements AutoCloseable {
 
     /** @param validFor negative for a token that has expired */
     String token(String user, Duration validFor) throws GeneralSecurityException {
-        String claims = "{\"iss\":\"issuer\",\"aud\":\"rowlock\",\"sub\":\"%s\",\"exp\":%d}"
-                .formatted(user, Instant.now().plus(validFor).getEpochSecond());
+        String claims = "{\"iss\":\"issuer\",\"aud\":\"rowlock\",\"sub\":\"%s\",\"iat\":%d,\"exp\":%d}"
+                .formatted(
+                        user,
+                        Instant.now().getEpochSecond(),
+                        Instant.now().plus(validFor).getEpochSecond());
         String content =
                 encode("{\"alg\":\"RS256\",\"kid\":\"1\"}".getBytes(UTF_8)) + "." + encode(claims.getBytes(UTF_8));
         Signature signature = Signature.getInstance("SHA256withRSA");

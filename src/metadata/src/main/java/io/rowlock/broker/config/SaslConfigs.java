@@ -45,6 +45,16 @@ final class SaslConfigs {
             .validatedBy(url -> url.matches("|https?://[^/\\s]\\S*|file:/\\S+") ? null : "an https, http or file URL")
             .documented("The URL of the JSON Web Key Set (JWKS) that verifies OAUTHBEARER tokens.");
 
+    /** Rowlock's own. */
+    static final Setting JWKS_CA_FILE = Setting.named(OAUTH + "jwks.endpoint.ca.file", STRING, null)
+            .validatedBy(SaslConfigs::checkPath)
+            .documented("A PEM file with the only authorities that are trusted for an https JWKS URL.");
+
+    /** Rowlock's own. */
+    static final Setting JWKS_TOKEN_FILE = Setting.named(OAUTH + "jwks.endpoint.token.file", STRING, null)
+            .validatedBy(SaslConfigs::checkPath)
+            .documented("A file with a bearer token that the node sends to an https JWKS URL.");
+
     static final Setting JWKS_REFRESH_MS = Setting.named(OAUTH + "jwks.endpoint.refresh.ms", LONG, "3600000")
             .validatedBy(atLeast(1))
             .importance(LOW)
@@ -92,6 +102,8 @@ final class SaslConfigs {
             FAILURE_DELAY_MS,
             MAX_REAUTH_MS,
             JWKS_URL,
+            JWKS_CA_FILE,
+            JWKS_TOKEN_FILE,
             JWKS_REFRESH_MS,
             JWKS_BACKOFF_MS,
             JWKS_MAX_BACKOFF_MS,
@@ -115,6 +127,8 @@ final class SaslConfigs {
                 millis.apply(MAX_REAUTH_MS).toMillis(),
                 new SaslSettings.OAuth(
                         nullIfEmpty(text.apply(JWKS_URL)),
+                        nullIfEmpty(text.apply(JWKS_CA_FILE)),
+                        nullIfEmpty(text.apply(JWKS_TOKEN_FILE)),
                         millis.apply(JWKS_REFRESH_MS),
                         millis.apply(JWKS_BACKOFF_MS),
                         millis.apply(JWKS_MAX_BACKOFF_MS),
@@ -126,6 +140,10 @@ final class SaslConfigs {
                         Boolean.parseBoolean(text.apply(ANY_AUDIENCE)),
                         text.apply(SUBJECT_CLAIM),
                         Duration.ofSeconds(Long.parseLong(text.apply(CLOCK_SKEW_SECONDS)))));
+    }
+
+    private static @Nullable String checkPath(String path) {
+        return path.indexOf(0) < 0 ? null : "the path of a file";
     }
 
     private static @Nullable String nullIfEmpty(String value) {

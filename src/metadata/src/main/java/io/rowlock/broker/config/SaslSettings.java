@@ -15,6 +15,8 @@ public record SaslSettings(
     /** The settings of OAUTHBEARER. */
     public record OAuth(
             @Nullable String jwksUrl,
+            @Nullable String jwksCaFile,
+            @Nullable String jwksTokenFile,
             Duration jwksRefresh,
             Duration jwksBackoff,
             Duration jwksMaxBackoff,
@@ -30,6 +32,17 @@ public record SaslSettings(
             require(jwksUrl != null, SaslConfigs.JWKS_URL, null);
             require(issuer != null || anyIssuer, SaslConfigs.ISSUER, SaslConfigs.ANY_ISSUER);
             require(!audiences.isEmpty() || anyAudience, SaslConfigs.AUDIENCE, SaslConfigs.ANY_AUDIENCE);
+            requireHttps(jwksCaFile, SaslConfigs.JWKS_CA_FILE);
+            requireHttps(jwksTokenFile, SaslConfigs.JWKS_TOKEN_FILE);
+        }
+
+        private void requireHttps(@Nullable String file, Setting setting) {
+            if (file != null && jwksUrl != null && !jwksUrl.startsWith("https:")) {
+                throw new InvalidSettingException(
+                        setting.name(),
+                        "The broker setting " + setting.name() + " needs an https URL in "
+                                + SaslConfigs.JWKS_URL.name());
+            }
         }
 
         private static void require(boolean present, Setting setting, @Nullable Setting alternative) {

@@ -76,6 +76,8 @@ class KafkaSettingsTest {
                                         "allow.everyone.if.no.acl.found",
                                         "controlled.shutdown.min.isr.wait.ms",
                                         "connection.authentication.timeout.ms",
+                                        "sasl.oauthbearer.jwks.endpoint.ca.file",
+                                        "sasl.oauthbearer.jwks.endpoint.token.file",
                                         "transactional.id.max.count",
                                         "transaction.max.partitions")
                                 .contains(name)))

@@ -7,7 +7,6 @@ import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,8 +51,7 @@ final class JwtValidator {
         this.settings = settings;
         this.clock = clock;
 
-        this.jwks = new JwksCache(
-                new JwksEndpoint(Objects.requireNonNull(settings.jwksUrl()), clock), settings, clock, fetcher);
+        this.jwks = new JwksCache(new JwksEndpoint(settings, clock), settings, clock, fetcher);
     }
 
     /** A token whose signature is not verified yet. */

@@ -280,6 +280,16 @@ class OAuthBearerTest {
     }
 
     @Test
+    void theProvidersAuthorityAndTokenNeedHttps() {
+        for (String name : List.of("jwks.endpoint.ca.file", "jwks.endpoint.token.file")) {
+            Map<String, String> settings = settings(url("/jwks"));
+            settings.put("sasl.oauthbearer." + name, "/run/file");
+            assertThatThrownBy(BrokerSettings.of(settings).sasl().oauth()::requireComplete)
+                    .hasMessageContaining(name + " needs an https URL");
+        }
+    }
+
+    @Test
     void theUrlTheIssuerAndTheAudienceAreRequired() {
         for (String name : List.of("jwks.endpoint.url", "expected.issuer", "expected.audience")) {
             Map<String, String> settings = settings(url("/jwks"));

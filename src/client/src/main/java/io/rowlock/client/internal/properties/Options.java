@@ -43,6 +43,10 @@ public final class Options {
         return allowsFiles ? inner : withoutFiles(inner.values);
     }
 
+    boolean allowsFiles() {
+        return allowsFiles;
+    }
+
     Set<String> names() {
         return values.keySet();
     }

@@ -3,6 +3,7 @@ package io.rowlock.client.internal.properties;
 import io.rowlock.client.SaslConfig;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,7 @@ public final class SaslProperties {
             case "PLAIN" -> withPassword(properties, mechanism, SaslConfig::plain);
             case "SCRAM-SHA-256" -> withPassword(properties, mechanism, SaslConfig::scramSha256);
             case "SCRAM-SHA-512" -> withPassword(properties, mechanism, SaslConfig::scramSha512);
-            case "OAUTHBEARER" -> withClientCredentials(properties);
+            case "OAUTHBEARER" -> withTokens(properties);
             default ->
                 throw new IllegalArgumentException(
                         MECHANISM + " must be PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, not " + mechanism);
@@ -59,7 +60,7 @@ public final class SaslProperties {
                 jaas.required("username", JaasEntry.PROPERTY), jaas.required("password", JaasEntry.PROPERTY));
     }
 
-    private static SaslConfig withClientCredentials(Options properties) {
+    private static SaslConfig withTokens(Options properties) {
         Predicate<String> isSupported =
                 name -> Set.of("clientId", "clientSecret", "scope").contains(name)
                         || name.startsWith(EXTENSION)
@@ -74,8 +75,12 @@ public final class SaslProperties {
                 .filter(name -> name.startsWith(EXTENSION))
                 .forEach(name -> extensions.put(
                         name.substring(EXTENSION.length()), jaas.exact(name).orElse("")));
+        URI source = uri(properties.required(TOKEN_URL, "OAUTHBEARER").strip());
+        if ("file".equalsIgnoreCase(source.getScheme())) {
+            return SaslConfig.tokenFile(tokenFile(source, properties)).withExtensions(extensions);
+        }
         return SaslConfig.clientCredentials(
-                        uri(properties.required(TOKEN_URL, "OAUTHBEARER").strip()),
+                        source,
                         properties.exact(CLIENT_ID).orElseGet(() -> jaas.required("clientId", JaasEntry.PROPERTY)),
                         properties
                                 .exact(CLIENT_SECRET)
@@ -83,6 +88,19 @@ public final class SaslProperties {
                         properties.text(SCOPE).or(() -> jaas.text("scope")).orElse(null),
                         TlsProperties.withTrust(jaas))
                 .withExtensions(extensions);
+    }
+
+    private static Path tokenFile(URI url, Options properties) {
+        // A link would otherwise send any file of the node to a source that its creator chooses.
+        if (!properties.allowsFiles()) {
+            throw new IllegalArgumentException(
+                    TOKEN_URL + " names a file, which a node does not read. Give an http or https URL");
+        }
+        try {
+            return Path.of(url);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(TOKEN_URL + " must have an absolute path, as in file:/run/token", e);
+        }
     }
 
     private static Options jaas(String text, Set<String> modules, Predicate<String> isSupported) {
