@@ -224,6 +224,7 @@ public final class Broker {
         // Settings come first, because they provide the topic defaults.
         metadata.addListener(liveSettings::apply);
         metadata.addListener(RestoreLock::log);
+        security.start();
         partitionServices.start(metadata);
         backup.start(context);
     }

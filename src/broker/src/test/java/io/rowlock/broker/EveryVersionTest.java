@@ -67,6 +67,8 @@ import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.protocol.message.RotateClusterSecretRequest;
+import io.rowlock.protocol.message.RotateClusterSecretResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.io.IOException;
@@ -125,6 +127,7 @@ class EveryVersionTest {
             ApiKey.OFFSET_COMMIT,
             ApiKey.OFFSET_FETCH,
             ApiKey.OFFSET_DELETE,
+            ApiKey.ROTATE_CLUSTER_SECRET,
             ApiKey.DELETE_RECORDS,
             ApiKey.ALTER_LINK,
             ApiKey.DESCRIBE_LINKS);
@@ -243,6 +246,7 @@ class EveryVersionTest {
             case FIND_COORDINATOR -> offsets().findsCoordinators(version);
             case OFFSET_COMMIT -> offsets().commitsOffsets(version);
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
+            case ROTATE_CLUSTER_SECRET -> readsTheSecretsState(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
             case ALTER_LINK -> altersLinks(version);
             case DESCRIBE_LINKS -> describesLinks(version);
@@ -269,6 +273,15 @@ class EveryVersionTest {
 
         DescribeLinksResponse one = ask(ApiKey.DESCRIBE_LINKS, version, new DescribeLinksRequest().setName(UNKNOWN));
         assertThat(one.errorCode()).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND.code());
+    }
+
+    private void readsTheSecretsState(int version) throws IOException {
+        RotateClusterSecretRequest request = new RotateClusterSecretRequest();
+        RotateClusterSecretResponse state = ask(ApiKey.ROTATE_CLUSTER_SECRET, version, request);
+        assertThat(state.stage()).isEqualTo("COMPLETE");
+
+        RotateClusterSecretResponse unknown = ask(ApiKey.ROTATE_CLUSTER_SECRET, version, request.setAfterMs(1));
+        assertThat(unknown.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }
 
     private GroupVersions groups() {

@@ -85,6 +85,7 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.RotateClusterSecretRequest;
 import io.rowlock.protocol.message.ShareAcknowledgeRequest;
 import io.rowlock.protocol.message.StreamsGroupDescribeRequest;
 import io.rowlock.protocol.message.SyncGroupRequest;
@@ -343,6 +344,7 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                                 .setKey("producer_byte_rate")
                                                 .setValue(1_000))))),
                         onCluster(ALTER_CONFIGS));
+            case ROTATE_CLUSTER_SECRET -> needs(new RotateClusterSecretRequest(), onCluster(ALTER));
             case ALTER_LINK ->
                 needs(
                         new AlterLinkRequest()

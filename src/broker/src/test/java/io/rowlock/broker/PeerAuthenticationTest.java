@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.gateway.Caller;
@@ -249,7 +250,7 @@ class PeerAuthenticationTest {
         register(2, NodeFeatures.DEFAULT);
         register(4, NodeFeatures.DEFAULT);
         Wait.result(store.updateEntries(entries -> {
-            ClusterSecret.generate().storeIfAbsent(entries);
+            ClusterSecrets.storeIfAbsent(entries, ClusterSecret.generate());
             return true;
         }));
         ScriptedPeer reflecting = new ScriptedPeer(2);

@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.wire.RawClient;
 import io.rowlock.protocol.ApiKey;
@@ -45,7 +46,7 @@ final class PeerLogins {
     }
 
     static ClusterSecret secret(MetadataStore store) {
-        return image(store).entries().get(ClusterSecret.STORED).orElseThrow();
+        return image(store).entries().get(ClusterSecrets.STORED).orElseThrow().current();
     }
 
     static byte[] hello(int nodeId) {

@@ -1,7 +1,10 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.acl.AclApis;
+import io.rowlock.broker.api.audit.ChangeAudit;
+import io.rowlock.broker.api.cluster.RotateClusterSecretHandler;
 import io.rowlock.broker.api.quota.QuotaApis;
 import io.rowlock.broker.api.sasl.SaslApis;
 import io.rowlock.broker.cluster.security.RestoreLock;
@@ -12,8 +15,13 @@ import io.rowlock.broker.security.peer.AuthenticatedNetwork;
 import io.rowlock.broker.security.peer.PeerAuthenticator;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.message.RotateClusterSecretRequest;
+import io.rowlock.protocol.message.RotateClusterSecretResponse;
+import java.util.concurrent.CompletableFuture;
 
-/** Logins, and the APIs and metrics of users, ACLs and quotas. */
+/** Logins, and the APIs and metrics of users, ACLs, quotas and the cluster secret. */
 public final class SecurityAssembly implements FeatureAssembly {
 
     private final BrokerContext node;
@@ -28,6 +36,16 @@ public final class SecurityAssembly implements FeatureAssembly {
                 node.clock(),
                 node.threads().logins(),
                 node.threads().jwksFetches());
+        node.peers()
+                .serve(
+                        ApiKey.ROTATE_CLUSTER_SECRET,
+                        (RotateClusterSecretRequest request) ->
+                                CompletableFuture.completedFuture(RotateClusterSecretHandler.describe(node.image())));
+    }
+
+    /** Registers the metadata listener. Call it before the node connects to a peer. */
+    public void start() {
+        node.metadata().addListener(authenticator.peers()::onChange);
     }
 
     Authenticator authenticator() {
@@ -46,6 +64,19 @@ public final class SecurityAssembly implements FeatureAssembly {
         SaslApis.register(apis.table(), authenticator, node::image, store, updates);
         AclApis.register(apis.table(), node::image, store, updates);
         QuotaApis.register(apis.table(), node::image, store, updates);
+        apis.serveAudited(
+                ApiKey.ROTATE_CLUSTER_SECRET,
+                AuthorizationRule.cluster(
+                        AclOperation.ALTER, (request, error) -> RotateClusterSecretHandler.error(error, null)),
+                SecurityAssembly::audit,
+                new RotateClusterSecretHandler(node::image, node::catchUp, store, updates, node.peers(), node.clock()));
+    }
+
+    private static void audit(
+            RotateClusterSecretRequest request, RotateClusterSecretResponse response, ChangeAudit.Attempts attempts) {
+        if (response.changed() || (request.afterMs() >= 0 && response.errorCode() != 0)) {
+            attempts.add(response.errorCode(), () -> ("rotate cluster secret " + response.stage()).strip());
+        }
     }
 
     @Override

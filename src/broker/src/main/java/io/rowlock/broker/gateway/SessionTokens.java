@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.security.sasl.ScramUsers;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -50,8 +51,9 @@ final class SessionTokens {
     /** Signs with a key that is derived from the cluster secret for one purpose. */
     static String sign(MetadataImage image, String purpose, String message) {
         ClusterSecret secret = image.entries()
-                .get(ClusterSecret.STORED)
-                .orElseThrow(() -> new IllegalStateException("the metadata has no cluster secret"));
+                .get(ClusterSecrets.STORED)
+                .orElseThrow(() -> new IllegalStateException("the metadata has no cluster secret"))
+                .current();
         return encode(secret.derive("rowlock http " + purpose).sign(message.getBytes(UTF_8)));
     }
 

@@ -25,7 +25,7 @@ import java.time.Duration;
  *
  * <p>A connection may stay unauthenticated while the security feature is off, because nodes of release d81aebf cannot authenticate.
  * Once it is on, such a connection is closed at its next request or deadline. A Gateway request names a principal, so it always
- * needs authentication.
+ * needs authentication. After a rotation, a connection that has proved the old secret is closed at its next request.
  */
 final class PeerSession {
 
@@ -74,10 +74,13 @@ final class PeerSession {
 
     /** Takes the frame, unless the connection may send other requests than those of the login. */
     boolean take(Exchange exchange) {
-        if (login.isComplete()) {
+        if (login.isComplete() && !login.isRevoked()) {
             return false;
         }
         try {
+            if (login.isComplete()) {
+                throw new MalformedMessageException("the connection was authenticated with a replaced cluster secret");
+            }
             short api = Headers.apiKeyId(exchange.frame());
             if (api == ApiKey.SASL_AUTHENTICATE.id()) {
                 authenticate(exchange);

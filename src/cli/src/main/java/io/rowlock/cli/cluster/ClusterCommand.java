@@ -4,6 +4,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.SecretRotation;
 import io.rowlock.admin.Topics;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Confirmation;
@@ -170,6 +171,19 @@ public final class ClusterCommand extends ClientCommand {
                     response -> AdminErrors.check(
                             response.errorCode(), response.errorMessage(), "unregister node " + node));
             output().done(new Row().with("node", node), "Unregistered node " + node + ".");
+        });
+    }
+
+    @Command(name = "rotate-secret", description = "Replace the secret with which the nodes authenticate each other.")
+    int rotateSecret(@Mixin Confirmation confirmation) {
+        return run(session -> {
+            confirmation.require(terminal, "Rotate the cluster secret, and end all console sessions?");
+            output().done(
+                            new Row()
+                                    .with(
+                                            "rotatedAt",
+                                            SecretRotation.run(session).toString()),
+                            "Rotated the cluster secret. No running node accepts the old one.");
         });
     }
 }

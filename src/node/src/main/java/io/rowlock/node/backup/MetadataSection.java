@@ -3,7 +3,7 @@ package io.rowlock.node.backup;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.node.rebuild.MetadataSnapshot;
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +16,7 @@ final class MetadataSection {
 
     /** The backup's state changes with each manifest, as the metadata version does. Either would cause an upload each time. */
     private static final MetadataEntries OMITTED =
-            MetadataEntries.NONE.only(Set.of(ClusterSecret.STORED.name(), BackupState.STORED.name()));
+            MetadataEntries.NONE.only(Set.of(ClusterSecrets.STORED.name(), BackupState.STORED.name()));
 
     private MetadataSection() {}
 

@@ -12,7 +12,7 @@ import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
-import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.store.group.SavedOffset;
 import io.rowlock.store.group.SavedOffset.Kind;
 import java.io.IOException;
@@ -100,7 +100,7 @@ class RestorePlanTest {
     void theMetadataSectionHasNoSecretAndDoesNotChangeWithEachManifest() {
         byte[] before = MetadataSection.encode(sample.image(1));
         sample.entries = MetadataEntries.of(Map.of(
-                ClusterSecret.STORED.name(), Map.of(List.of("current"), List.of("c2VjcmV0")),
+                ClusterSecrets.STORED.name(), Map.of(List.of("current"), List.of("c2VjcmV0")),
                 BackupState.STORED.name(), BackupState.NONE.rows()));
 
         assertThat(MetadataSection.encode(sample.image(2))).isEqualTo(before);

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.security.ClusterSecret;
 import io.rowlock.broker.security.peer.PeerChallenge.Side;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.net.peer.PeerNetwork;
@@ -69,9 +70,13 @@ public record AuthenticatedNetwork(PeerNetwork network, PeerAuthenticator authen
                 throw new PeerAuthenticationException(
                         "node " + server + " responded, but is not registered at that address");
             }
-            PeerChallenge challenge = new PeerChallenge(authenticator.secret(), hello, serverHello);
+            ClusterSecret secret = authenticator.secrets().current();
+            PeerChallenge challenge = new PeerChallenge(secret, hello, serverHello);
             return send(connection, challenge.proof(Side.CLIENT), deadline).thenApply(proof -> {
-                challenge.verify(Side.SERVER, proof);
+                if (!challenge.matches(Side.SERVER, proof)) {
+                    throw PeerChallenge.mismatch();
+                }
+                authenticator.connected(connection, secret);
                 return connection;
             });
         });

@@ -2,9 +2,12 @@ package io.rowlock.broker.security.peer;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.security.AuditLog;
+import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.ports.Clock;
 import java.net.InetSocketAddress;
 import java.util.function.Supplier;
@@ -19,6 +22,7 @@ public final class PeerAuthenticator {
     private final int nodeId;
     private final Supplier<MetadataImage> image;
     private final AuditLog audit;
+    private final OutgoingConnections outgoing = new OutgoingConnections();
 
     public PeerAuthenticator(int nodeId, Supplier<MetadataImage> image, Clock clock) {
         this.nodeId = nodeId;
@@ -37,6 +41,24 @@ public final class PeerAuthenticator {
         audit.loginFailed(LISTENER, other, MECHANISM, claimedNodeId < 0 ? null : "node-" + claimedNodeId, reason);
     }
 
+    /**
+     * A metadata listener that closes this node's connections when it switches to a new secret. An idle connection would otherwise
+     * fail its first request after the rotation, and the other side has proved only the old secret.
+     */
+    public void onChange(MetadataImage previous, MetadataImage next, MetadataDelta delta) {
+        if (!previous.entries().get(ClusterSecrets.STORED).equals(next.entries().get(ClusterSecrets.STORED))) {
+            next.entries().get(ClusterSecrets.STORED).ifPresent(secrets -> outgoing.closeAllBut(secrets.current()));
+        }
+    }
+
+    /** Records an outgoing connection. Closes it if this node has switched the secret during the challenge. */
+    void connected(PeerConnection connection, ClusterSecret secret) {
+        outgoing.add(connection, secret);
+        if (!secret.equals(secrets().current())) {
+            connection.close();
+        }
+    }
+
     MetadataImage image() {
         return image.get();
     }
@@ -45,10 +67,15 @@ public final class PeerAuthenticator {
         return PeerChallenge.hello(nodeId);
     }
 
-    ClusterSecret secret() {
+    /** Whether a peer that has proved {@code secret} may still send requests. */
+    boolean accepts(ClusterSecret secret) {
+        return secrets().accepted().contains(secret);
+    }
+
+    ClusterSecrets secrets() {
         return image.get()
                 .entries()
-                .get(ClusterSecret.STORED)
+                .get(ClusterSecrets.STORED)
                 .orElseThrow(() ->
                         new PeerAuthenticationException("the metadata of node " + nodeId + " has no cluster secret"));
     }

@@ -71,9 +71,11 @@ final class PeerChallenge {
                 .array());
     }
 
-    void verify(Side side, byte[] proof) {
-        if (!MessageDigest.isEqual(proof(side), proof)) {
-            throw new PeerAuthenticationException("the proof does not match this cluster's secret");
-        }
+    boolean matches(Side side, byte[] proof) {
+        return MessageDigest.isEqual(proof(side), proof);
+    }
+
+    static PeerAuthenticationException mismatch() {
+        return new PeerAuthenticationException("the proof does not match this cluster's secret");
     }
 }

@@ -8,6 +8,8 @@ public enum Feature {
 
     /** Level 1 allows secured listeners, users, ACLs and quotas, and makes nodes authenticate each other. */
     SECURITY("rowlock.security.version", 1),
+    /** Level 1 allows rotating the cluster secret. Release 80f7a89e would accept only one secret at a time. */
+    SECRET_ROTATION("rowlock.secret.rotation.version", 1),
 
     /** Level 1 allows the outbox relay, and {@code rowlock.consume} in the cluster's database. */
     OUTBOX("rowlock.outbox.version", 1),

@@ -18,7 +18,7 @@ import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
-import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import java.util.LinkedHashMap;
@@ -37,7 +37,7 @@ public final class BucketRestoreRules {
     private static final MetadataEntries OMITTED = MetadataEntries.NONE.only(Set.of(
             NodeFeatures.DECLARED.name(),
             AuthenticatingNodes.ANY.name(),
-            ClusterSecret.STORED.name(),
+            ClusterSecrets.STORED.name(),
             RestoredRights.STORED.name(),
             CopyHistory.STORED.name()));
 

@@ -11,7 +11,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
-import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
@@ -40,7 +40,7 @@ final class EntryRestoreRules {
             FeatureLevels.FINALIZED.name(),
             NodeFeatures.DECLARED.name(),
             AuthenticatingNodes.ANY.name(),
-            ClusterSecret.STORED.name(),
+            ClusterSecrets.STORED.name(),
             RestoredRights.STORED.name(),
             CopyHistory.STORED.name(),
             BackupState.STORED.name(),
@@ -128,14 +128,17 @@ final class EntryRestoreRules {
         return RestoredRights.areInDoubt(known) ? 0 : knownVersion;
     }
 
-    /** Writes {@code next}, and keeps the secret, the levels and the enforcement of either side. */
+    /** Writes {@code next}, and keeps the newer secret, the levels and the enforcement of either side. */
     private void write(RestoredRights state, MetadataEntries next, boolean withKnownNodes) {
         TransactionEntries entries = tx.entries();
         Set<Integer> authenticating = authenticating(state.baseVersion(), withKnownNodes);
         MetadataEntries target = state.addTo(next);
-        String secretKind = ClusterSecret.STORED.name();
-        if (target.rows(secretKind).isEmpty()) {
-            target = target.replace((stored.rows(secretKind).isEmpty() ? known : stored).only(Set.of(secretKind)));
+        // The secret may have been rotated after the backup, or after this node stopped. A replaced secret must not
+        // return.
+        for (MetadataEntries side : List.of(stored, known)) {
+            if (ClusterSecrets.areNewer(side, target)) {
+                target = target.replace(side.only(Set.of(ClusterSecrets.STORED.name())));
+            }
         }
         Map<List<String>, List<String>> declared = stored.rows(AuthenticatingNodes.ANY.name());
         Map<List<String>, List<String>> missingNodes = authenticating.stream()
@@ -170,7 +173,7 @@ final class EntryRestoreRules {
     }
 
     private static boolean hasSecurityState(MetadataEntries entries) {
-        return !rights(entries).isEmpty() || entries.get(ClusterSecret.STORED).isPresent();
+        return !rights(entries).isEmpty() || entries.get(ClusterSecrets.STORED).isPresent();
     }
 
     private static SortedSet<String> rights(MetadataEntries entries) {

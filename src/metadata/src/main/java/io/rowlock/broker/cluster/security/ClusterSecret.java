@@ -1,28 +1,16 @@
 package io.rowlock.broker.cluster.security;
 
-import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.ports.SecureBytes;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Base64;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /** The key with which nodes authenticate each other. Its bytes leave this class only as a stored entry. Immutable. */
 public final class ClusterSecret {
-
-    private static final List<String> KEY = List.of("current");
-
-    /** {@code [current] -> [base64]}. */
-    public static final EntryKind<Optional<ClusterSecret>> STORED = new EntryKind<>(
-            "cluster-secret",
-            rows -> Optional.ofNullable(rows.get(KEY))
-                    .map(value -> new ClusterSecret(Base64.getDecoder().decode(value.get(0)))));
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final int BYTES = 32;
@@ -37,11 +25,12 @@ public final class ClusterSecret {
         return new ClusterSecret(SecureBytes.next(BYTES));
     }
 
-    /** Makes this the cluster's secret, unless it has one. */
-    public void storeIfAbsent(EntryEditor entries) {
-        if (entries.get(STORED).isEmpty()) {
-            entries.update(STORED, Map.of(KEY, List.of(Base64.getEncoder().encodeToString(bytes))), Set.of());
-        }
+    static ClusterSecret decode(String base64) {
+        return new ClusterSecret(Base64.getDecoder().decode(base64));
+    }
+
+    String encode() {
+        return Base64.getEncoder().encodeToString(bytes);
     }
 
     /** Returns a key for one purpose, whose signatures are valid for no other. */
@@ -58,6 +47,17 @@ public final class ClusterSecret {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("This JVM cannot compute " + ALGORITHM, e);
         }
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ClusterSecret that && MessageDigest.isEqual(bytes, that.bytes);
+    }
+
+    /** Constant, so that it reveals nothing. */
+    @Override
+    public int hashCode() {
+        return BYTES;
     }
 
     @Override

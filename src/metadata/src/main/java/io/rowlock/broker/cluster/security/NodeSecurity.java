@@ -40,7 +40,7 @@ public record NodeSecurity(boolean authenticates, @Nullable ClusterSecret propos
     public void store(EntryEditor entries, int nodeId) {
         AuthenticatingNodes.declare(entries, nodeId, authenticates, authorization);
         if (proposedSecret != null) {
-            proposedSecret.storeIfAbsent(entries);
+            ClusterSecrets.storeIfAbsent(entries, proposedSecret);
         }
     }
 }

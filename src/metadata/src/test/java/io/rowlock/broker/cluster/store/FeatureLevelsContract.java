@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -133,7 +134,11 @@ public abstract class FeatureLevelsContract extends DirectoryContract {
         register(node(2, MANUAL).with(new NodeSecurity(false, ClusterSecret.generate())));
 
         byte[] message = {1};
-        assertThat(image().entries().get(ClusterSecret.STORED).orElseThrow().sign(message))
+        assertThat(image().entries()
+                        .get(ClusterSecrets.STORED)
+                        .orElseThrow()
+                        .current()
+                        .sign(message))
                 .isEqualTo(first.sign(message));
     }
 

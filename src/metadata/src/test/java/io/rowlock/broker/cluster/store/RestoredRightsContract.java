@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.security.ClusterSecret;
+import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.NodeSecurity;
 import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.testkit.wait.Wait;
@@ -235,17 +236,49 @@ public abstract class RestoredRightsContract<S extends MetadataStore & Leadershi
         Node two = secured(2);
         two.follow();
         byte[] message = {1};
-        byte[] signed =
-                two.look().entries().get(ClusterSecret.STORED).orElseThrow().sign(message);
+        byte[] signed = two.look()
+                .entries()
+                .get(ClusterSecrets.STORED)
+                .orElseThrow()
+                .current()
+                .sign(message);
         restore.run();
         assertThat(AuthorizationMode.isEnforced(one.look())).isFalse();
 
         MetadataImage image = two.look();
         assertThat(AuthorizationMode.isEnforced(image)).isTrue();
         assertThat(RestoreLock.isLocked(image)).isFalse();
-        assertThat(image.entries().get(ClusterSecret.STORED).orElseThrow().sign(message))
+        assertThat(image.entries()
+                        .get(ClusterSecrets.STORED)
+                        .orElseThrow()
+                        .current()
+                        .sign(message))
                 .isEqualTo(signed);
         assertThat(FeatureLevels.finalizedIn(image)).isEqualTo(FeatureLevels.SUPPORTED);
+    }
+
+    @Test
+    void aReplacedSecretDoesNotReturnWithTheStoreOrWithAnOlderNode() {
+        Node stale = secured(1);
+        Node two = secured(2);
+        Node alsoStale = secured(3);
+        Runnable restore = backUp();
+        stale.create(1);
+        stale.follow();
+        alsoStale.follow();
+        for (int step = 0; step < 3; step++) {
+            Wait.result(two.store.updateEntries(entries -> {
+                ClusterSecrets before = entries.get(ClusterSecrets.STORED).orElseThrow();
+                return before.next(ClusterSecret::generate, 1).replace(entries, before);
+            }));
+        }
+        two.follow();
+        var rotated = two.look().entries().get(ClusterSecrets.STORED);
+        restore.run();
+
+        assertThat(stale.look().entries().get(ClusterSecrets.STORED)).isNotEqualTo(rotated);
+        assertThat(two.look().entries().get(ClusterSecrets.STORED)).isEqualTo(rotated);
+        assertThat(alsoStale.look().entries().get(ClusterSecrets.STORED)).isEqualTo(rotated);
     }
 
     @Test
