@@ -6,8 +6,49 @@ image:
   tag: latest
   pullSecrets: []
 
-# The pod rowlock-0 is node 0. Drain a node before you lower this number.
+# The pod rowlock-0 is node 0. Changing this number is all that scaling takes: see docs/deploy/kubernetes-scaling.md.
 nodes: 3
+
+scaling:
+  # Before each upgrade, a Job empties every node whose id is "nodes" or more. If it cannot, the upgrade stops.
+  # Turn this off if the cluster also has nodes that this chart does not run.
+  enabled: true
+  # How long the Job waits for the replicas to move. Helm's own --timeout, by default 5m, must be longer.
+  timeout: 4m
+  # Whether a partition may end up in fewer racks than before.
+  allowFewerRacks: false
+  # Rejects a decrease by "kubectl scale" or "kubectl edit". The policy is cluster-scoped, so installing it needs those rights.
+  admissionPolicy: false
+
+# Topics, users and schemas, which a Job applies after each installation and upgrade: see docs/deploy/kubernetes-declarations.md.
+declarations:
+  # Leave this on when you remove the last declaration, or its user and ACLs stay.
+  enabled: false
+  # The spec of each KafkaTopic, KafkaUser and Schema, by its name. Schemas need http.expose.
+  topics: {}
+  users: {}
+  schemas: {}
+  # The text of further files for "rowlock apply", by a name that ends with .yaml.
+  files: {}
+  # The Job removes only the users, ACLs and quotas that this owner has declared before.
+  owner: chart
+  # Allows shorter retention, another cleanup policy and more partitions.
+  allowDataLoss: false
+
+# The Jobs of "scaling" and "declarations". With security.enabled, they log in with security.adminSecret.
+jobs:
+  # Whether they are hooks of Helm and Argo CD. Turn this off for "helm template | kubectl apply".
+  hooks: true
+  serviceAccountName: ""
+  # Such as those that keep a service mesh's sidecar out of the pods.
+  podLabels: {}
+  podAnnotations: {}
+  resources:
+    requests:
+      cpu: 100m
+      memory: 512Mi
+    limits:
+      memory: 512Mi
 
 # Settings by their names in docs/reference/configuration.md, such as "rowlock.broker.num.partitions: 6".
 # By default, new topics get a replica on each node, up to 3. From 3 nodes on, min.insync.replicas is 2.
@@ -122,6 +163,13 @@ security:
   adminSecret: rowlock-admin
   # A secret with the keys tls.crt and tls.key, from cert-manager or from you. Nodes reload it when it changes.
   tlsSecret: rowlock-tls
+  # Lets pods log in with their service-account tokens: see docs/security/service-accounts.md.
+  serviceAccounts:
+    enabled: false
+    # The audience of the pods' tokens. Empty means rowlock.<namespace>.svc.
+    audience: ""
+    # The required iss claim. Empty means any token that the API server's keys have signed.
+    issuer: ""
 
 # The console, the HTTP API and the schema registry. "kubectl port-forward" reaches them even if they are not exposed.
 http:

@@ -38,6 +38,9 @@
 {{- if .Values.security.enabled }}
 {{ include "rowlock.securityEnvironment" . }}
 {{- end }}
+{{- if (.Values.security.serviceAccounts).enabled }}
+{{ include "rowlock.serviceAccountsEnvironment" . }}
+{{- end }}
 {{- if ne .Values.peerTls.mode "disabled" }}
 {{ include "rowlock.peerTlsEnvironment" . }}
 {{- end }}
@@ -97,7 +100,43 @@
 {{- end }}
 {{- end }}
 
-{{/* Nodes connect to the IP addresses of pods, which no certificate can name in advance. */}}
+{{/*
+The issuer's name differs between Kubernetes clusters. It need not be checked, because only this cluster's API server has the keys.
+The Kustomize component "no-service-accounts" removes these variables.
+*/}}
+{{- define "rowlock.serviceAccountsEnvironment" -}}
+{{- $accounts := .Values.security.serviceAccounts }}
+{{- if not .Values.security.enabled }}
+{{- fail "security.serviceAccounts needs security.enabled=true." }}
+{{- end }}
+{{- if hasKey .Values.settings "rowlock.broker.sasl.oauthbearer.jwks.endpoint.url" }}
+{{- fail "A node accepts the tokens of one issuer. Set security.serviceAccounts.enabled=false to use your own JWKS URL." }}
+{{- end }}
+{{- if not (hasKey .Values.settings "rowlock.listeners.client.sasl-mechanisms") -}}
+- name: ROWLOCK_LISTENERS_CLIENT_SASL_MECHANISMS
+  value: SCRAM-SHA-256,SCRAM-SHA-512,PLAIN,OAUTHBEARER
+{{ end -}}
+- name: ROWLOCK_BROKER_SASL_OAUTHBEARER_JWKS_ENDPOINT_URL
+  value: https://kubernetes.default.svc/openid/v1/jwks
+- name: ROWLOCK_BROKER_SASL_OAUTHBEARER_JWKS_ENDPOINT_CA_FILE
+  value: /kubernetes-api/ca.crt
+- name: ROWLOCK_BROKER_SASL_OAUTHBEARER_JWKS_ENDPOINT_TOKEN_FILE
+  value: /kubernetes-api/token
+- name: ROWLOCK_BROKER_SASL_OAUTHBEARER_EXPECTED_AUDIENCE
+  value: {{ $accounts.audience | default "rowlock.$(POD_NAMESPACE).svc" | quote }}
+{{- if $accounts.issuer }}
+- name: ROWLOCK_BROKER_SASL_OAUTHBEARER_EXPECTED_ISSUER
+  value: {{ quote $accounts.issuer }}
+{{- else }}
+- name: ROWLOCK_BROKER_SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER
+  value: "true"
+{{- end }}
+{{- end }}
+
+{{/*
+Nodes connect to the IP addresses of pods, which no certificate can name in advance. The Kustomize component "peer-tls-disabled"
+removes these variables.
+*/}}
 {{- define "rowlock.peerTlsEnvironment" -}}
 - name: ROWLOCK_LISTENERS_PEER_PROTOCOL
   value: {{ eq .Values.peerTls.mode "enabled" | ternary "SSL" "PLAINTEXT" }}

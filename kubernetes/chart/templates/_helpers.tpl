@@ -14,6 +14,25 @@ app.kubernetes.io/component: node
 {{ kindIs "string" . | ternary . (toJson .) }}
 {{- end }}
 
+{{- define "rowlock.image" -}}
+{{ .Values.image.repository }}:{{ include "rowlock.text" .Values.image.tag }}
+{{- end }}
+
+{{/* The fields that decide where a pod of the image can run. */}}
+{{- define "rowlock.podPlacement" -}}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ . }}
+  {{- end }}
+{{- end }}
+{{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
+{{- with get $.Values $field }}
+{{ dict $field . | toYaml }}
+{{- end }}
+{{- end }}
+{{- end }}
+
 {{/* The source of a variable. Takes a list of the chart's root and a key of PostgreSQL's secret. */}}
 {{- define "rowlock.fromSecret" -}}
 {{- $postgresql := (first .).Values.postgresql -}}

@@ -8,6 +8,10 @@ metadata:
   name: rowlock
   labels:
     {{- include "rowlock.labels" . | nindent 4 }}
+  {{- if (.Values.scaling).admissionPolicy }}
+  annotations:
+    rowlock.io/nodes: {{ int .Values.nodes | quote }}
+  {{- end }}
 spec:
   serviceName: rowlock-nodes
   replicas: {{ .Values.nodes }}
@@ -35,16 +39,8 @@ spec:
       serviceAccountName: {{ quote . }}
       {{- end }}
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      {{- with .Values.image.pullSecrets }}
-      imagePullSecrets:
-        {{- range . }}
-        - name: {{ . }}
-        {{- end }}
-      {{- end }}
-      {{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
-      {{- with get $.Values $field }}
-      {{- dict $field . | toYaml | nindent 6 }}
-      {{- end }}
+      {{- with include "rowlock.podPlacement" . }}
+      {{- trim . | nindent 6 }}
       {{- end }}
       {{- if $several }}
       affinity:
@@ -76,13 +72,13 @@ spec:
         {{- include "rowlock.podSecurity" (list . "rowlock" 10001) | nindent 8 }}
       containers:
         - name: rowlock
-          image: {{ .Values.image.repository }}:{{ include "rowlock.text" .Values.image.tag }}
+          image: {{ include "rowlock.image" . }}
           envFrom:
             - configMapRef:
                 name: rowlock-services
           env:
             {{- include "rowlock.environment" . | nindent 12 }}
-            {{- if .Values.journalStorage.size }}
+            {{- if (.Values.journalStorage).size }}
             - name: ROWLOCK_LOG_JOURNAL_DIR
               value: /journal
             {{- end }}
@@ -135,7 +131,7 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/rowlock
-            {{- if .Values.journalStorage.size }}
+            {{- if (.Values.journalStorage).size }}
             - name: journal
               mountPath: /journal
             {{- end }}
@@ -149,6 +145,11 @@ spec:
             {{- if ne .Values.peerTls.mode "disabled" }}
             - name: peer-tls
               mountPath: /peer-tls
+              readOnly: true
+            {{- end }}
+            {{- if (.Values.security.serviceAccounts).enabled }}
+            - name: kubernetes-api
+              mountPath: /kubernetes-api
               readOnly: true
             {{- end }}
             {{- with .Values.volumeMounts }}
@@ -168,12 +169,22 @@ spec:
           secret:
             secretName: {{ .Values.peerTls.secret }}
         {{- end }}
+        {{- if (.Values.security.serviceAccounts).enabled }}
+        # For reading the API server's signing keys, which every service account may do.
+        - name: kubernetes-api
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+              - configMap:
+                  name: kube-root-ca.crt
+        {{- end }}
         {{- with .Values.volumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
   volumeClaimTemplates:
     {{- include "rowlock.claim" .Values.storage | nindent 4 }}
-    {{- if .Values.journalStorage.size }}
+    {{- if (.Values.journalStorage).size }}
     {{- include "rowlock.claim" (merge (dict "name" "journal") .Values.journalStorage) | nindent 4 }}
     {{- end }}
   persistentVolumeClaimRetentionPolicy:

@@ -1,6 +1,9 @@
 # Turns off the security of the production overlays. Every client that reaches a node then has full access.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
+components:
+  - ../no-service-accounts
+  - ../peer-tls-disabled
 patches:
   - patch: |-
       apiVersion: apps/v1

@@ -298,6 +298,30 @@ spec:
                 secretKeyRef:
                   name: rowlock-admin
                   key: password
+            - name: ROWLOCK_LISTENERS_CLIENT_SASL_MECHANISMS
+              value: SCRAM-SHA-256,SCRAM-SHA-512,PLAIN,OAUTHBEARER
+            - name: ROWLOCK_BROKER_SASL_OAUTHBEARER_JWKS_ENDPOINT_URL
+              value: https://kubernetes.default.svc/openid/v1/jwks
+            - name: ROWLOCK_BROKER_SASL_OAUTHBEARER_JWKS_ENDPOINT_CA_FILE
+              value: /kubernetes-api/ca.crt
+            - name: ROWLOCK_BROKER_SASL_OAUTHBEARER_JWKS_ENDPOINT_TOKEN_FILE
+              value: /kubernetes-api/token
+            - name: ROWLOCK_BROKER_SASL_OAUTHBEARER_EXPECTED_AUDIENCE
+              value: "rowlock.$(POD_NAMESPACE).svc"
+            - name: ROWLOCK_BROKER_SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER
+              value: "true"
+            - name: ROWLOCK_LISTENERS_PEER_PROTOCOL
+              value: SSL
+            - name: ROWLOCK_LISTENERS_PEER_TLS_CONFIGURATION_NAME
+              value: peer
+            - name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_CERT
+              value: /peer-tls/tls.crt
+            - name: QUARKUS_TLS_PEER_KEY_STORE_PEM_NODE_KEY
+              value: /peer-tls/tls.key
+            - name: QUARKUS_TLS_PEER_TRUST_STORE_PEM_CERTS
+              value: /peer-tls/ca.crt
+            - name: QUARKUS_TLS_PEER_HOSTNAME_VERIFICATION_ALGORITHM
+              value: NONE
             - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
               value: "80000"
             - name: ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR
@@ -363,6 +387,12 @@ spec:
             - name: tls
               mountPath: /tls
               readOnly: true
+            - name: peer-tls
+              mountPath: /peer-tls
+              readOnly: true
+            - name: kubernetes-api
+              mountPath: /kubernetes-api
+              readOnly: true
       volumes:
         - name: tmp
           emptyDir:
@@ -370,6 +400,17 @@ spec:
         - name: tls
           secret:
             secretName: rowlock-tls
+        - name: peer-tls
+          secret:
+            secretName: rowlock-peer-tls
+        # For reading the API server's signing keys, which every service account may do.
+        - name: kubernetes-api
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+              - configMap:
+                  name: kube-root-ca.crt
   volumeClaimTemplates:
     - metadata:
         name: data

@@ -1,6 +1,10 @@
 antiAffinity: required
 security:
   enabled: true
+  serviceAccounts:
+    enabled: true
+peerTls:
+  mode: enabled
 postgresql:
   mode: existing
 resources:

@@ -34,7 +34,7 @@ class ChartTest {
         Machine.needsInstalledBy("helm", "micromamba create -p DIRECTORY -c conda-forge kubernetes-helm");
     }
 
-    private static CommandResult helm(String values, String... options) {
+    static CommandResult helm(String values, String... options) {
         String chart = KUBERNETES.resolve("chart").toString();
         List<String> command =
                 new ArrayList<>(List.of("helm", "template", "rowlock", chart, "--kube-version=1.30.0", "--values=-"));
@@ -42,7 +42,7 @@ class ChartTest {
         return CommandResult.of(command, values);
     }
 
-    private static Manifests render(String values, String... options) throws IOException {
+    static Manifests render(String values, String... options) throws IOException {
         Manifests manifests =
                 Manifests.parse(helm(values, options).expectSuccess().out());
         for (JsonObject document : manifests.documents()) {
@@ -301,6 +301,21 @@ class ChartTest {
                         && volume.getSecret().getSecretName().equals("nodes"));
     }
 
+    @Test
+    void serviceAccountsUseTheApiServersKeysAndTheNamespacesAudience() throws IOException {
+        String prefix = "ROWLOCK_BROKER_SASL_OAUTHBEARER_";
+        String values = "security: {enabled: true, serviceAccounts: {enabled: true%s}}\n";
+        assertThat(PodEnvironment.of(render(values.formatted("")), 0, "", SECRET))
+                .containsEntry(prefix + "JWKS_ENDPOINT_TOKEN_FILE", "/kubernetes-api/token")
+                .containsEntry(prefix + "EXPECTED_AUDIENCE", "rowlock.logs.svc");
+        assertThat(PodEnvironment.of(render(values.formatted(", audience: a, issuer: b")), 0, "", SECRET))
+                .containsEntry(prefix + "EXPECTED_AUDIENCE", "a")
+                .containsEntry(prefix + "EXPECTED_ISSUER", "b")
+                .doesNotContainKey(prefix + "ALLOW_UNVERIFIED_ISSUER");
+        String provider = "settings: {rowlock.broker.sasl.oauthbearer.jwks.endpoint.url: 'https://example.com'}";
+        assertThat(helm(values.formatted("") + provider).err()).contains("the tokens of one issuer");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             replicas: 4                                    | replicas
@@ -308,6 +323,11 @@ class ChartTest {
             objectStorage: {url: logs}                     | objectStorage
             objectStorage: {region: eu-west-1}             | Set objectStorage.url
             nodes: 0                                       | nodes
+            scaling: {timeout: 4m; reboot}                 | timeout
+            declarations: {topics: {orders: {}}}           | Set declarations.enabled=true
+            declarations: {enabled: true, schemas: {a: {}}} | http.expose=true
+            declarations: {files: {values-users.yaml: a}}  | values-users.yaml
+            security: {serviceAccounts: {enabled: true}}   | needs security.enabled=true
             postgresql: {mode: embedded}                   | Set nodes=1
             external: {enabled: true, podRanges: [a]}      | Set external.domain
             external: {enabled: true, domain: example.com} | Set external.podRanges

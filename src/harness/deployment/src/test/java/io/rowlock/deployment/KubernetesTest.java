@@ -182,9 +182,23 @@ class KubernetesTest {
     }
 
     @Test
-    void thePlaintextComponentNeedsNeitherSecret() throws IOException {
+    void thePlaintextComponentNeedsNoCertificateOrLogin() throws IOException {
         assertThat(Manifests.of(productionWith("plaintext")).nodes().toString())
-                .doesNotContain("rowlock-admin", "rowlock-tls", "/tls", "SASL_SSL", "_TLS_");
+                .doesNotContain("rowlock-admin", "rowlock-tls", "/tls", "SASL", "_TLS_", "peer-tls", "kubernetes-api");
+    }
+
+    @Test
+    void productionEncryptsPeerTrafficUnlessAComponentPreparesIt() throws IOException {
+        Map<String, String> secrets = Map.of("host", "", "port", "", "dbname", "", "username", "", "password", "");
+        Manifests production = Manifests.of(OVERLAYS.resolve("production"));
+        Map<String, String> expected = PodEnvironment.of(production, 0, "", secrets);
+
+        assertThat(expected.put("ROWLOCK_LISTENERS_PEER_PROTOCOL", "PLAINTEXT")).isEqualTo("SSL");
+        assertThat(PodEnvironment.of(Manifests.of(productionWith("peer-tls-prepared")), 0, "", secrets))
+                .isEqualTo(expected);
+        assertThat(production.documents())
+                .as("A Job would not know the replicas of a user's overlay")
+                .noneMatch(document -> Manifests.kind(document).endsWith("Job"));
     }
 
     @Test
@@ -229,7 +243,7 @@ class KubernetesTest {
         }
     }
 
-    /** Returns the pod's variables, with {@code home} in place of the volume that has the certificate. */
+    /** Returns the pod's variables, with {@code home} in place of the volumes that have the certificates. */
     private static Map<String, String> environment(Manifests manifests, PostgresServer postgres, Path home)
             throws Exception {
         TestCertificate authority = TestCertificate.authority("CN=authority");
@@ -239,7 +253,7 @@ class KubernetesTest {
         Files.writeString(home.resolve("tls.key"), node.keyPem());
         Map<String, String> environment = PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres));
         Manifests.container(manifests.nodes()).getVolumeMounts().stream()
-                .filter(mount -> mount.getName().equals("tls"))
+                .filter(mount -> mount.getName().endsWith("tls"))
                 .forEach(mount ->
                         environment.replaceAll((name, value) -> value.replace(mount.getMountPath() + "/", home + "/")));
         return environment;

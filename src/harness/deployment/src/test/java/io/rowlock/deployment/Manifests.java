@@ -5,11 +5,14 @@ import com.google.gson.JsonObject;
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1Container;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
+import io.kubernetes.client.openapi.models.V1ValidatingAdmissionPolicy;
+import io.kubernetes.client.openapi.models.V1ValidatingAdmissionPolicyBinding;
 import io.rowlock.systemtest.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +38,15 @@ record Manifests(List<JsonObject> documents) {
         rule("v1/Secret", V1Secret.class, V1Secret::validateJsonElement);
         rule("v1/Service", V1Service.class, V1Service::validateJsonElement);
         rule("apps/v1/StatefulSet", V1StatefulSet.class, V1StatefulSet::validateJsonElement);
+        rule("batch/v1/Job", V1Job.class, V1Job::validateJsonElement);
+        rule(
+                "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicy",
+                V1ValidatingAdmissionPolicy.class,
+                V1ValidatingAdmissionPolicy::validateJsonElement);
+        rule(
+                "admissionregistration.k8s.io/v1/ValidatingAdmissionPolicyBinding",
+                V1ValidatingAdmissionPolicyBinding.class,
+                V1ValidatingAdmissionPolicyBinding::validateJsonElement);
         rule("policy/v1/PodDisruptionBudget", V1PodDisruptionBudget.class, V1PodDisruptionBudget::validateJsonElement);
         rule("networking.k8s.io/v1/NetworkPolicy", V1NetworkPolicy.class, V1NetworkPolicy::validateJsonElement);
         CustomResources.SHAPES.forEach((kind, shape) -> RULES.put(kind, shape::check));

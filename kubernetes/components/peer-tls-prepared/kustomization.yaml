@@ -1,0 +1,16 @@
+# The step between plaintext and TLS for a running production overlay. Nodes listen in plaintext, and can connect with TLS.
+apiVersion: kustomize.config.k8s.io/v1alpha1
+kind: Component
+patches:
+  - patch: |-
+      apiVersion: apps/v1
+      kind: StatefulSet
+      metadata:
+        name: rowlock
+      spec:
+        template:
+          spec:
+            containers:
+              - name: rowlock
+                env:
+                  - {name: ROWLOCK_LISTENERS_PEER_PROTOCOL, value: PLAINTEXT}
