@@ -54,6 +54,12 @@
       <artifactId>rowlock-postgres</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Kafka's clients parse OAuth tokens with it. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The log of Kafka's clients explains a slow acknowledgement. -->
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -22,6 +22,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -34,7 +35,7 @@ final class ClientLoad implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(1);
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private final String bootstrap;
+    private final Map<String, Object> settings;
     private final String topic;
     /** The number of each record, by its partition and offset. */
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
@@ -50,20 +51,21 @@ final class ClientLoad implements AutoCloseable {
     private volatile boolean produced;
     private volatile boolean ended;
 
-    /** Creates the topic with the nodes' default replication factor, and starts the clients. */
     ClientLoad(String bootstrap, String topic) {
-        this.bootstrap = bootstrap;
+        this(Map.of("bootstrap.servers", bootstrap), topic);
+    }
+
+    /** Creates the topic with the nodes' default replication factor unless it exists, and starts the clients. */
+    ClientLoad(Map<String, Object> settings, String topic) {
+        this.settings = settings;
         this.topic = topic;
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
+        try (Admin admin = Admin.create(settings)) {
             Wait.await("the topic is created")
                     .atMost(Machine.PATIENCE)
                     .pollInterval(Machine.PAUSE)
                     .until(() -> isCreated(admin, topic));
         }
-        sender = new KafkaProducer<>(
-                Map.<String, Object>of("bootstrap.servers", bootstrap),
-                new ByteArraySerializer(),
-                new ByteArraySerializer());
+        sender = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
         producer.start();
         consumer.start();
         awaitProgress();
@@ -79,6 +81,9 @@ final class ClientLoad implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof InvalidReplicationFactorException) {
                 return false;
+            }
+            if (e.getCause() instanceof TopicExistsException) {
+                return true;
             }
             throw new AssertionError("Cannot create the topic " + topic, e);
         } catch (InterruptedException e) {
@@ -109,18 +114,9 @@ final class ClientLoad implements AutoCloseable {
     }
 
     private KafkaConsumer<byte[], byte[]> newConsumer() {
-        return new KafkaConsumer<>(
-                Map.<String, Object>of(
-                        "bootstrap.servers",
-                        bootstrap,
-                        "group.id",
-                        topic,
-                        "auto.offset.reset",
-                        "earliest",
-                        "enable.auto.commit",
-                        false),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
+        Map<String, Object> all = new HashMap<>(settings);
+        all.putAll(Map.of("group.id", topic, "auto.offset.reset", "earliest", "enable.auto.commit", false));
+        return new KafkaConsumer<>(all, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     /** Adds the polled records to the map, and returns whether there were any. */

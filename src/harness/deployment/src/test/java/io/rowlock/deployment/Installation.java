@@ -1,14 +1,16 @@
 package io.rowlock.deployment;
 
+import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RunningCommand;
-import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
@@ -32,6 +34,10 @@ final class Installation implements AutoCloseable {
         return files;
     }
 
+    String namespace() {
+        return namespace;
+    }
+
     String bootstrap() {
         return "rowlock." + namespace + ".svc:9092";
     }
@@ -45,30 +51,74 @@ final class Installation implements AutoCloseable {
                 .toList();
     }
 
-    /** Installs or upgrades the chart, and waits for the nodes. The CPU request lets 4 nodes fit on 2 CPUs. */
-    void helm(int nodes) {
-        cluster.run(command(
-                "helm",
-                "upgrade",
-                "--install",
-                "rowlock",
-                ProjectLayout.root().resolve("kubernetes/chart").toString(),
-                "--set=image.tag=" + PodImages.TAG + ",resources.requests.cpu=200m,nodes=" + nodes));
+    /** Runs {@code kubectl}, which may fail. */
+    CommandResult tryKubectl(String... arguments) {
+        return cluster.attempt(command("kubectl", arguments));
+    }
+
+    /** Installs or upgrades the chart, and waits for the nodes. */
+    void helm(int nodes, String... options) {
+        tryHelm(nodes, options).expectSuccess();
         awaitRollout();
     }
 
-    /** Applies a user's overlay on top of one of the project's, and waits for the nodes. */
-    void apply(Path overlay, int nodes) throws IOException {
-        Files.writeString(
-                files.resolve("kustomization.yaml"), """
+    /** Installs or upgrades the chart, which may fail. */
+    CommandResult tryHelm(int nodes, String... options) {
+        return cluster.attempt(chart(List.of("upgrade", "--install", TIMEOUT), nodes, options));
+    }
+
+    /** Renders the chart without access to the cluster, and applies it with {@code kubectl}. */
+    void applyRendered(int nodes, String... options) throws IOException {
+        String manifests = cluster.run(chart(List.of("template"), nodes, options));
+        kubectl("apply", "--filename=" + Files.writeString(files.resolve("rendered.yaml"), manifests));
+    }
+
+    /** The resources let 5 nodes fit on one machine with 2 CPUs. */
+    private List<String> chart(List<String> action, int nodes, String... options) {
+        List<String> line = new ArrayList<>(command("helm", action.toArray(String[]::new)));
+        line.addAll(List.of(
+                "rowlock",
+                ProjectLayout.root().resolve("kubernetes/chart").toString(),
+                "--set=image.tag=" + PodImages.TAG + ",antiAffinity=preferred,nodes=" + nodes,
+                "--set=resources.requests.cpu=200m,resources.requests.memory=1Gi,resources.limits.memory=1Gi"));
+        line.addAll(List.of(options));
+        return line;
+    }
+
+    /** Creates a secret from names and values. */
+    void createSecret(String name, Map<String, String> data) {
+        Stream<String> literals =
+                data.entrySet().stream().map(entry -> "--from-literal=" + entry.getKey() + "=" + entry.getValue());
+        kubectl(Stream.concat(Stream.of("create", "secret", "generic", name), literals)
+                .toArray(String[]::new));
+    }
+
+    void createPostgresSecret(String host) {
+        createSecret(
+                "rowlock-db-app",
+                Map.of("host", host, "port", "5432", "dbname", "rowlock", "username", "rowlock", "password", "secret"));
+    }
+
+    /** Applies a user's overlay on top of one of the project's, and waits for the nodes. It omits what needs other machines or operators. */
+    void apply(Path overlay, int nodes, String... components) throws IOException {
+        List<Path> paths = Stream.of(components)
+                .map(name -> files.relativize(ProjectLayout.root().resolve("kubernetes/components/" + name)))
+                .toList();
+        Files.writeString(files.resolve("kustomization.yaml"), """
                 resources: [%s]
+                components: %s
                 images: [{name: rowlock, newTag: %s}]
                 replicas: [{name: rowlock, count: %d}]
                 patches:
                   - target: {kind: StatefulSet, name: rowlock}
                     patch: |
                       - {op: replace, path: /spec/template/spec/containers/0/resources/requests/cpu, value: 200m}
-                """.formatted(files.relativize(overlay), PodImages.TAG, nodes));
+                      - {op: replace, path: /spec/template/spec/containers/0/resources/requests/memory, value: 1Gi}
+                      - {op: add, path: /spec/template/spec/affinity, value: {}}
+                  - target: {group: monitoring.coreos.com}
+                    patch: '{$patch: delete, kind: Any, metadata: {name: any}}'
+                """.formatted(
+                        files.relativize(overlay), paths, PodImages.TAG, nodes));
         kubectl("apply", "--kustomize=" + files);
         awaitRollout();
     }
@@ -129,32 +179,7 @@ final class Installation implements AutoCloseable {
                         .equals("0"));
     }
 
-    /** Returns the plan that Kafka's tool proposes for one topic. */
-    String proposePlan(String topic, String nodeIds) throws IOException {
-        Path topics = Files.writeString(
-                files.resolve("topics.json"), "{\"version\": 1, \"topics\": [{\"topic\": \"" + topic + "\"}]}");
-        String output = reassignTool("--generate", "--topics-to-move-json-file=" + topics, "--broker-list=" + nodeIds);
-        return output.substring(output.lastIndexOf('\n') + 1);
-    }
-
-    /** Runs a reassignment to its end. */
-    void reassign(String plan) throws IOException {
-        reassignTool("--execute", "--reassignment-json-file=" + Files.writeString(files.resolve("plan.json"), plan));
-        awaitFullIsr();
-    }
-
-    private String reassignTool(String... arguments) {
-        Stream<String> tool = Stream.of(
-                ServerProcess.java(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                ProjectLayout.kafkaClassPath(),
-                "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
-                "--bootstrap-server=" + bootstrap());
-        return cluster.run(Stream.concat(tool, Stream.of(arguments)).toList());
-    }
-
-    private static void await(String description, Callable<Boolean> condition) {
+    static void await(String description, Callable<Boolean> condition) {
         Wait.await(description)
                 .atMost(Machine.PATIENCE)
                 .pollInterval(Duration.ofSeconds(1))
@@ -165,7 +190,7 @@ final class Installation implements AutoCloseable {
     @Override
     public void close() {
         System.out.println(kubectl("get", "pods,events", "--output=wide"));
-        kubectl("delete", "statefulsets", "--all", "--cascade=orphan");
+        kubectl("delete", "statefulsets,jobs", "--all", "--cascade=orphan");
         kubectl("delete", "pods", "--all", "--grace-period=1", TIMEOUT);
     }
 }

@@ -10,6 +10,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +27,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(3_600)
 @LongTier
 class KubeletTest {
+    /** The values from which the production overlay is rendered, and those of a user. */
+    private static final String[] PRODUCTION = {
+        "--values=" + ProjectLayout.root().resolve("kubernetes/overlays/production/values.yaml"),
+        "--values=" + LocalKubernetes.SCRIPTS.resolve("declarations.yaml")
+    };
+
     private static @Nullable LocalKubernetes started;
 
     private final LocalKubernetes cluster = Objects.requireNonNull(started);
@@ -44,7 +51,7 @@ class KubeletTest {
     }
 
     @Test
-    void theChartLosesNoRecordThroughRestartsFailuresAndScaling() throws IOException {
+    void theChartLosesNoRecordThroughRestartsAndFailures() throws IOException {
         try (Installation rowlock = new Installation(cluster, "chart")) {
             rowlock.helm(3);
             try (LoadProcess load = new LoadProcess(cluster, rowlock)) {
@@ -55,13 +62,6 @@ class KubeletTest {
                 load.during(
                         "PostgreSQL restart",
                         () -> rowlock.replace("rowlock-db-0", () -> rowlock.kubectl("delete", "pod/rowlock-db-0")));
-
-                String firstPod = rowlock.field("pod/rowlock-0", ".metadata.uid");
-                load.during("scale from 3 to 4", () -> scaleOut(rowlock));
-                load.during("scale from 4 to 3", () -> scaleIn(rowlock));
-                assertThat(rowlock.field("pod/rowlock-0", ".metadata.uid"))
-                        .as("Scaling replaces no other pod")
-                        .isEqualTo(firstPod);
                 load.finish();
             }
         }
@@ -101,27 +101,114 @@ class KubeletTest {
         assertThat(rowlock.field(claim, ".spec.volumeName")).isNotEmpty().isNotEqualTo(volume);
     }
 
-    private static void scaleOut(Installation rowlock) throws IOException {
-        rowlock.helm(4);
-        rowlock.reassign(rowlock.proposePlan(LoadProcess.TOPIC, "0,1,2,3"));
-        assertThat(replicasOfNode3(rowlock)).isPositive();
+    @Test
+    void theSecuredProductionChartScalesByOneValue() throws Exception {
+        try (Installation rowlock = new Installation(cluster, "production")) {
+            ProductionSetup setup = new ProductionSetup(rowlock);
+            rowlock.createSecret("alice", Map.of("password", ProductionSetup.PASSWORD));
+            rowlock.kubectl("create", "serviceaccount", "shop");
+            rowlock.helm(3, PRODUCTION);
+            assertDeclarationsAndLogins(rowlock, setup);
+
+            try (LoadProcess load = new LoadProcess(cluster, rowlock, setup.tokenLogin("shop"))) {
+                String firstPod = rowlock.field("pod/rowlock-0", ".metadata.uid");
+                scale(rowlock, load, "scale from 3 to 5", 5);
+                scale(rowlock, load, "scale from 5 to 3", 3);
+                load.during("lost volume", () -> replaceVolume(rowlock));
+                load.during("rejected scale-down", () -> assertScaleDownIsRejected(rowlock));
+                load.during("secret rotation", () -> setup.runAs("admin", "cluster rotate-secret --yes"));
+                scale(rowlock, load, "scale from 3 to 4, on a kept volume", 4);
+                assertThat(rowlock.field("pod/rowlock-0", ".metadata.uid"))
+                        .as("Scaling replaces no other pod")
+                        .isEqualTo(firstPod);
+                load.finish();
+            }
+        }
     }
 
-    private static void scaleIn(Installation rowlock) throws IOException {
-        rowlock.reassign(rowlock.sql("SELECT rowlock.drain_plan(3)"));
-        assertThat(replicasOfNode3(rowlock)).isZero();
-        rowlock.helm(3);
-        rowlock.kubectl("delete", "pvc/data-rowlock-3");
+    private static void assertDeclarationsAndLogins(Installation rowlock, ProductionSetup setup) throws IOException {
+        assertThat(setup.produceFromPod("shop", setup.audience(), "orders")).startsWith("exit code 0");
+        assertThat(setup.produceFromPod("default", setup.audience(), "orders")).startsWith("exit code 4");
+        assertThat(setup.produceFromPod("shop", "another-service", "orders")).startsWith("exit code 4");
+        assertThat(rowlock.kubectl("logs", "--selector=app.kubernetes.io/component=node", "--tail=-1"))
+                .contains("event=denied principal=\"User:system:serviceaccount:production:default\"")
+                .contains("the token's audience is not an expected one");
+        assertThat(setup.runAs("alice", "consume orders --exit")).isEqualTo("hello");
+        assertThat(setup.runAs("admin", "schema list --registry-url=https://rowlock:8443/registry"))
+                .contains("orders-key");
     }
 
-    private static int replicasOfNode3(Installation rowlock) {
-        return Integer.parseInt(rowlock.sql("SELECT replicas FROM rowlock.v_leaders WHERE node_id = 3"));
+    private static void scale(Installation rowlock, LoadProcess load, String name, int nodes) throws IOException {
+        ReplicaMoves moves = new ReplicaMoves(rowlock, nodes);
+        load.during(name, () -> {
+            rowlock.helm(nodes, PRODUCTION);
+            moves.awaitIdle();
+        });
+        System.out.println(name + ": " + moves.describe());
     }
 
-    /** The user's overlay has 4 nodes, so one node has no Service of its own. */
-    @ParameterizedTest
-    @EnumSource(Release.class)
-    void anOverlayAppliesOverThatOfTheRelease(Release released) throws IOException {
+    private static void assertScaleDownIsRejected(Installation rowlock) {
+        assertThat(rowlock.tryHelm(2, PRODUCTION).exitCode()).isNotZero();
+        assertThat(rowlock.kubectl("logs", "job/rowlock-scale")).contains("Cannot scale to 2 nodes");
+        assertThat(rowlock.tryKubectl("scale", "statefulset/rowlock", "--replicas=2")
+                        .err())
+                .contains("may still have replicas");
+        assertThat(rowlock.tryKubectl("patch", "statefulset/rowlock", "--patch={\"spec\": {\"replicas\": 2}}")
+                        .err())
+                .contains("may still have replicas");
+        assertThat(rowlock.field("statefulset/rowlock", ".spec.replicas")).isEqualTo("3");
+        rowlock.kubectl("scale", "statefulset/rowlock", "--replicas=0", "--dry-run=server");
+    }
+
+    @Test
+    void anUpgradeRepairsAnUnreachableClusterButDoesNotShrinkIt() {
+        try (Installation rowlock = new Installation(cluster, "repair")) {
+            rowlock.tryHelm(2, "--set=resources.requests.cpu=1000").expectSuccess();
+
+            assertThat(rowlock.tryHelm(1).exitCode()).isNotZero();
+            assertThat(rowlock.field("statefulset/rowlock", ".spec.replicas")).isEqualTo("2");
+
+            rowlock.helm(2);
+            assertThat(rowlock.kubectl("logs", "job/rowlock-scale")).contains("The upgrade continues");
+        }
+    }
+
+    @Test
+    void kubectlAppliesEachChangeOfTheDeclarations() throws IOException {
+        try (Installation rowlock = new Installation(cluster, "kubectl")) {
+            String values = "--set=jobs.hooks=false,declarations.enabled=true,postgresql.bundled.password=secret";
+            String users = "SELECT count(*) > 0 FROM rowlock.v_users";
+            rowlock.createSecret("alice", Map.of("password", "secret"));
+
+            rowlock.applyRendered(1, values + ",declarations.users.alice.authentication.type=scram-sha-512");
+            rowlock.kubectl("wait", "--for=condition=Complete", "jobs", "--all", "--timeout=8m");
+            assertThat(rowlock.sql(users)).isEqualTo("t");
+
+            rowlock.applyRendered(1, values);
+            rowlock.kubectl("wait", "--for=condition=Complete", "jobs", "--all", "--timeout=8m");
+            assertThat(rowlock.sql(users)).isEqualTo("f");
+        }
+    }
+
+    /** As docs/manage/upgrade-notes.md describes. */
+    @Test
+    void theReleasedProductionOverlayTurnsOnPeerTlsInTwoSteps() throws Exception {
+        String overlay = "kubernetes/overlays/production";
+        try (Installation rowlock = new Installation(cluster, "peer-tls")) {
+            ProductionSetup setup = new ProductionSetup(rowlock);
+            rowlock.apply(manifestsOf(Release.SECOND).resolve(overlay), 3);
+            Path current = ProjectLayout.root().resolve(overlay);
+            try (LoadProcess load = new LoadProcess(cluster, rowlock, setup.adminLogin())) {
+                load.during("peer TLS prepared", () -> rowlock.apply(current, 3, "peer-tls-prepared"));
+                load.during("peer TLS enabled", () -> rowlock.apply(current, 3));
+                load.finish();
+            }
+            assertThat(rowlock.sql("SELECT DISTINCT protocol FROM rowlock.node_endpoint WHERE listener = 'peer'"))
+                    .isEqualTo("SSL");
+        }
+    }
+
+    private Path manifestsOf(Release released) {
         Path release = Machine.freshDirectory("released-manifests-" + released);
         cluster.run(List.of(
                 "bash",
@@ -133,19 +220,17 @@ class KubeletTest {
                 ProjectLayout.root().toString(),
                 released.commit(),
                 release.toString()));
+        return release;
+    }
+
+    /** The user's overlay has 4 nodes, so one node has no Service of its own. */
+    @ParameterizedTest
+    @EnumSource(Release.class)
+    void anOverlayAppliesOverThatOfTheRelease(Release released) throws IOException {
         String overlay = "kubernetes/overlays/three-nodes";
         try (Installation rowlock = new Installation(cluster, "overlay-" + released)) {
-            rowlock.kubectl(
-                    "create",
-                    "secret",
-                    "generic",
-                    "rowlock-db-app",
-                    "--from-literal=host=rowlock-db",
-                    "--from-literal=port=5432",
-                    "--from-literal=dbname=rowlock",
-                    "--from-literal=username=rowlock",
-                    "--from-literal=password=secret");
-            rowlock.apply(release.resolve(overlay), 4);
+            rowlock.createPostgresSecret("rowlock-db");
+            rowlock.apply(manifestsOf(released).resolve(overlay), 4);
             String volumes = rowlock.field("pvc", ".items[*].spec.volumeName");
             try (LoadProcess load = new LoadProcess(cluster, rowlock)) {
                 load.during(

@@ -9,11 +9,16 @@ import java.io.InputStreamReader;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A {@link ClientLoad} in its own JVM inside a {@link LocalKubernetes}. That JVM caches DNS records for the default 30 s. */
 final class LoadProcess implements AutoCloseable {
     static final String TOPIC = "load";
+    static final String TOKEN_URL = "sasl.oauthbearer.token.endpoint.url";
 
     private static final String MEASURE = "measure";
     private static final String FINISH = "finish";
@@ -21,19 +26,25 @@ final class LoadProcess implements AutoCloseable {
     private final Process process;
     private final Path log;
 
-    /** Returns when records flow. */
     LoadProcess(LocalKubernetes cluster, Installation installation) throws IOException {
+        this(cluster, installation, Map.of());
+    }
+
+    /** Returns when records flow. {@code security} has further settings of the clients. */
+    LoadProcess(LocalKubernetes cluster, Installation installation, Map<String, String> security) throws IOException {
         log = installation.files().resolve("clients.log");
-        List<String> java = List.of(
+        List<String> java = new ArrayList<>(List.of(
                 ServerProcess.java(),
                 "-Xmx768m",
                 "-XX:TieredStopAtLevel=1",
                 "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-Dorg.slf4j.simpleLogger.dateTimeFormat=HH:mm:ss.SSS",
+                "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + security.getOrDefault(TOKEN_URL, ""),
                 "-cp",
                 System.getProperty("java.class.path"),
                 LoadProcess.class.getName(),
-                installation.bootstrap());
+                "bootstrap.servers=" + installation.bootstrap()));
+        security.forEach((name, value) -> java.add(name + "=" + value));
         process = new ProcessBuilder(cluster.inside(java))
                 .redirectError(log.toFile())
                 .start();
@@ -76,10 +87,13 @@ final class LoadProcess implements AutoCloseable {
         process.getOutputStream().close();
     }
 
-    /** Takes the bootstrap address, and responds to each line of input with one line of output. */
+    /** Takes the clients' settings as {@code name=value}, and responds to each line of input with one line of output. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-        try (ClientLoad load = new ClientLoad(arguments[0], TOPIC)) {
+        Map<String, Object> settings = Stream.of(arguments)
+                .map(argument -> argument.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        try (ClientLoad load = new ClientLoad(settings, TOPIC)) {
             for (String command = input.readLine(); command != null; command = input.readLine()) {
                 System.out.println(command.equals(FINISH) ? load.finish() : load.takeSlowest());
             }

@@ -75,10 +75,12 @@ final class LocalKubernetes implements AutoCloseable {
 
     /** Runs a command inside the cluster, and returns its output. Fails unless the command succeeds. */
     String run(List<String> command) {
-        return CommandResult.of(inside(command), "", Machine.PATIENCE)
-                .expectSuccess()
-                .out()
-                .strip();
+        return attempt(command).expectSuccess().out().strip();
+    }
+
+    /** Runs a command inside the cluster, which may fail. */
+    CommandResult attempt(List<String> command) {
+        return CommandResult.of(inside(command), "", Machine.PATIENCE);
     }
 
     @Override
