@@ -5,6 +5,7 @@ import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.acl.AclApis;
 import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.api.cluster.RotateClusterSecretHandler;
+import io.rowlock.broker.api.declaration.DeclarationApis;
 import io.rowlock.broker.api.quota.QuotaApis;
 import io.rowlock.broker.api.sasl.SaslApis;
 import io.rowlock.broker.cluster.security.RestoreLock;
@@ -64,6 +65,12 @@ public final class SecurityAssembly implements FeatureAssembly {
         SaslApis.register(apis.table(), authenticator, node::image, store, updates);
         AclApis.register(apis.table(), node::image, store, updates);
         QuotaApis.register(apis.table(), node::image, store, updates);
+        DeclarationApis.register(
+                apis.table(),
+                () -> node.catchUp().thenApply(caughtUp -> node.image()),
+                node.threads().readers(),
+                store,
+                updates);
         apis.serveAudited(
                 ApiKey.ROTATE_CLUSTER_SECRET,
                 AuthorizationRule.cluster(
