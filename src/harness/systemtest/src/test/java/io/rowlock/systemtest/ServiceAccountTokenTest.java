@@ -61,13 +61,15 @@ class ServiceAccountTokenTest {
         return settings;
     }
 
-    /** The node reads both files when it needs them, so they can appear after its start. */
+    /** The node's first token is outdated, so it gets the keys only if it reads the file again. */
     @BeforeAll
     void start() throws Exception {
         assumeTrue(Target.current() == Target.ROWLOCK);
-        node.start();
         Files.writeString(files.resolve("ca.crt"), issuer.authorityPem());
         issuer.requireToken("token-of-the-node");
+        Files.writeString(files.resolve("node"), "outdated");
+        node.start();
+        Wait.until("the node reports the failed fetch", () -> node.output().contains("HTTP status 401"));
         Files.writeString(files.resolve("node"), "token-of-the-node\n");
         Path admin = project("admin", "admin", HOUR);
         rowlock(admin, "topic", "create", TOPIC).expectSuccess();

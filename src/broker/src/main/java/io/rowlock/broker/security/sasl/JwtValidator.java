@@ -52,6 +52,10 @@ final class JwtValidator {
         this.clock = clock;
 
         this.jwks = new JwksCache(new JwksEndpoint(settings, clock), settings, clock, fetcher);
+        if (settings.jwksCaFile() != null || settings.jwksTokenFile() != null) {
+            // Logs a wrong file at the start. It also spares a new node's first client the wait for the keys.
+            var unused = jwks.keysFor(null);
+        }
     }
 
     /** A token whose signature is not verified yet. */
