@@ -49,7 +49,8 @@ class TablesTest {
                         ApiKey.ALTER_LINK,
                         ApiKey.DESCRIBE_LINKS,
                         ApiKey.APPLY_DECLARATIONS,
-                        ApiKey.DESCRIBE_SCRAM_SALTS);
+                        ApiKey.DESCRIBE_SCRAM_SALTS,
+                        ApiKey.ROTATE_CLUSTER_SECRET);
     }
 
     @Test
