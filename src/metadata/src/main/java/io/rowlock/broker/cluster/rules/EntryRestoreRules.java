@@ -133,8 +133,7 @@ final class EntryRestoreRules {
         TransactionEntries entries = tx.entries();
         Set<Integer> authenticating = authenticating(state.baseVersion(), withKnownNodes);
         MetadataEntries target = state.addTo(next);
-        // The secret may have been rotated after the backup, or after this node stopped. A replaced secret must not
-        // return.
+        // The secret may have been rotated after the backup, or after this node stopped. The old one must not return.
         for (MetadataEntries side : List.of(stored, known)) {
             if (ClusterSecrets.areNewer(side, target)) {
                 target = target.replace(side.only(Set.of(ClusterSecrets.STORED.name())));
