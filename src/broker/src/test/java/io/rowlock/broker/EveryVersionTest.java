@@ -77,6 +77,8 @@ import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.protocol.message.RotateClusterSecretRequest;
+import io.rowlock.protocol.message.RotateClusterSecretResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.io.IOException;
@@ -135,6 +137,7 @@ class EveryVersionTest {
             ApiKey.OFFSET_COMMIT,
             ApiKey.OFFSET_FETCH,
             ApiKey.OFFSET_DELETE,
+            ApiKey.ROTATE_CLUSTER_SECRET,
             ApiKey.DELETE_RECORDS,
             ApiKey.DESCRIBE_BALANCER,
             ApiKey.APPLY_DECLARATIONS,
@@ -256,6 +259,7 @@ class EveryVersionTest {
             case FIND_COORDINATOR -> offsets().findsCoordinators(version);
             case OFFSET_COMMIT -> offsets().commitsOffsets(version);
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
+            case ROTATE_CLUSTER_SECRET -> readsTheSecretsState(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
             case DESCRIBE_BALANCER -> describesTheBalancer(version);
             case APPLY_DECLARATIONS -> appliesDeclarations(version);
@@ -325,6 +329,15 @@ class EveryVersionTest {
 
         DescribeLinksResponse one = ask(ApiKey.DESCRIBE_LINKS, version, new DescribeLinksRequest().setName(UNKNOWN));
         assertThat(one.errorCode()).isEqualTo(ErrorCode.RESOURCE_NOT_FOUND.code());
+    }
+
+    private void readsTheSecretsState(int version) throws IOException {
+        RotateClusterSecretRequest request = new RotateClusterSecretRequest();
+        RotateClusterSecretResponse state = ask(ApiKey.ROTATE_CLUSTER_SECRET, version, request);
+        assertThat(state.stage()).isEqualTo("COMPLETE");
+
+        RotateClusterSecretResponse unknown = ask(ApiKey.ROTATE_CLUSTER_SECRET, version, request.setAfterMs(1));
+        assertThat(unknown.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }
 
     private GroupVersions groups() {

@@ -50,7 +50,8 @@ class TablesTest {
                         ApiKey.DESCRIBE_LINKS,
 ApiKey.DESCRIBE_BALANCER,
                         ApiKey.APPLY_DECLARATIONS,
-                        ApiKey.DESCRIBE_SCRAM_SALTS);
+                        ApiKey.DESCRIBE_SCRAM_SALTS,
+                        ApiKey.ROTATE_CLUSTER_SECRET);
     }
 
     @Test

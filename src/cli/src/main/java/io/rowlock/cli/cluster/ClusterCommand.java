@@ -6,6 +6,7 @@ import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.BalancerStatus;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Configs;
+import io.rowlock.admin.SecretRotation;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.Units;
 import io.rowlock.cli.session.ClientCommand;
@@ -231,6 +232,19 @@ public final class ClusterCommand extends ClientCommand {
                     response -> AdminErrors.check(
                             response.errorCode(), response.errorMessage(), "unregister node " + node));
             output().done(new Row().with("node", node), "Unregistered node " + node + ".");
+        });
+    }
+
+    @Command(name = "rotate-secret", description = "Replace the secret with which the nodes authenticate each other.")
+    int rotateSecret(@Mixin Confirmation confirmation) {
+        return run(session -> {
+            confirmation.require(terminal, "Rotate the cluster secret, and end all console sessions?");
+            output().done(
+                            new Row()
+                                    .with(
+                                            "rotatedAt",
+                                            SecretRotation.run(session).toString()),
+                            "Rotated the cluster secret. No running node accepts the old one.");
         });
     }
 }
