@@ -126,7 +126,8 @@ class ArchitectureTest {
                     "io.rowlock.broker.api..",
                     "io.rowlock.broker.outbox..",
                     "io.rowlock.broker.link..",
-                    "io.rowlock.broker.backup..", "io.rowlock.broker.balancer..")
+                    "io.rowlock.broker.backup..",
+                    "io.rowlock.broker.balancer..")
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",

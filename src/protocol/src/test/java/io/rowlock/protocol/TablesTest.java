@@ -48,7 +48,7 @@ class TablesTest {
                 .containsExactly(
                         ApiKey.ALTER_LINK,
                         ApiKey.DESCRIBE_LINKS,
-ApiKey.DESCRIBE_BALANCER,
+                        ApiKey.DESCRIBE_BALANCER,
                         ApiKey.APPLY_DECLARATIONS,
                         ApiKey.DESCRIBE_SCRAM_SALTS,
                         ApiKey.ROTATE_CLUSTER_SECRET);

@@ -71,7 +71,9 @@ public final class KafkaListeners {
     /** In Kafka, -1 means no limit. Here it means half of the direct memory limit, or down to a third if the rest needs the room. */
     private static long requestBytesMax(BrokerSettings settings) {
         long configured = settings.queuedMaxRequestBytes();
-        return configured > 0 ? configured : defaultBudget(PlatformDependent.maxDirectMemory(), frameBytesMax(settings));
+        return configured > 0
+                ? configured
+                : defaultBudget(PlatformDependent.maxDirectMemory(), frameBytesMax(settings));
     }
 
     static long defaultBudget(long directBytes, long frameBytes) {

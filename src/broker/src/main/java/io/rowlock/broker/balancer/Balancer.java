@@ -175,7 +175,8 @@ public final class Balancer {
     /** Planning the counts is expensive in a large cluster. After a restart, this node also does not know yet which partitions rest. */
     private boolean isCountDue(BalancerValues settings) {
         long now = node.clock().monotonicNanos();
-        boolean due = resting.covers(settings.rest()) && now - countedAtNanos >= IDLE_CHECKS / 2 * settings.interval().toNanos();
+        boolean due = resting.covers(settings.rest())
+                && now - countedAtNanos >= IDLE_CHECKS / 2 * settings.interval().toNanos();
         countedAtNanos = due ? now : countedAtNanos;
         return due;
     }

@@ -16,10 +16,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.util.Set;
 
 /**
  * Remembers when each partition was last placed, so that the balancer neither oscillates nor undoes an operator's choice at once.
@@ -63,14 +63,18 @@ final class RestingPartitions {
 
     /** A node that returns with its replicas changes nothing. */
     private static boolean hasOtherTargets(MetadataImage previous, MetadataImage next) {
-        Set<Integer> cordoned = ReassignmentConfigs.cordoned(next.brokerOverrides().allNodes());
-        if (!cordoned.equals(ReassignmentConfigs.cordoned(previous.brokerOverrides().allNodes()))) {
+        Set<Integer> cordoned =
+                ReassignmentConfigs.cordoned(next.brokerOverrides().allNodes());
+        if (!cordoned.equals(
+                ReassignmentConfigs.cordoned(previous.brokerOverrides().allNodes()))) {
             return true;
         }
-        return next.nodes().stream().filter(node -> node.isActive() && !cordoned.contains(node.id())).anyMatch(node -> {
-            NodeInfo before = previous.node(node.id());
-            return (before == null || !before.isActive()) && !hasReplicas(previous, node.id());
-        });
+        return next.nodes().stream()
+                .filter(node -> node.isActive() && !cordoned.contains(node.id()))
+                .anyMatch(node -> {
+                    NodeInfo before = previous.node(node.id());
+                    return (before == null || !before.isActive()) && !hasReplicas(previous, node.id());
+                });
     }
 
     private static boolean hasReplicas(MetadataImage image, int node) {

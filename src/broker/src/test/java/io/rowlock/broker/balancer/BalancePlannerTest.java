@@ -9,10 +9,10 @@ import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import java.util.Map;
 
 class BalancePlannerTest {
 

@@ -21,6 +21,7 @@ import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.config.BalancerValues;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.testkit.SimClock;
@@ -38,7 +39,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
-import io.rowlock.broker.cluster.store.ReplicaCondition;
 
 /** Nodes and topics in an in-memory store, on which a test runs the balancer's checks one at a time. Node 0 is in charge. */
 final class PlannedCluster {
@@ -136,9 +136,11 @@ final class PlannedCluster {
     /** Takes the node's replicas offline, as a failed disk does. */
     void failDisk(int node) {
         Map<PartitionId, ReplicaCondition> failed = new HashMap<>();
-        image.topics().forEach(topic -> topic.partitions().stream()
-                .filter(each -> each.replicas().contains(node))
-                .forEach(each -> failed.put(new PartitionId(topic.id(), each.index()), ReplicaCondition.FAILED)));
+        image.topics()
+                .forEach(topic -> topic.partitions().stream()
+                        .filter(each -> each.replicas().contains(node))
+                        .forEach(each ->
+                                failed.put(new PartitionId(topic.id(), each.index()), ReplicaCondition.FAILED)));
         await(store.reportReplicas(node, epoch(node), failed));
     }
 

@@ -15,6 +15,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
+import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.log.transaction.AbortedTransaction;
@@ -35,6 +36,7 @@ import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.SimDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,8 +49,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import java.nio.file.Path;
-import io.rowlock.broker.cluster.store.Reassignment;
 
 /** Single events in the life of a backup, in a simulated cluster without other faults. */
 class BackupScenariosTest {
@@ -430,25 +430,35 @@ class BackupScenariosTest {
     void aLeaderWithAnotherUrlIsNotListedAndEvictsNothing() {
         start(BackupSimulation.TIERED);
         bucket.locations.put(2, "memory:other");
-        world.store.reassign(Map.of(first, new Reassignment(List.of(2, 3), true))).toCompletableFuture().join();
+        world.store
+                .reassign(Map.of(first, new Reassignment(List.of(2, 3), true)))
+                .toCompletableFuture()
+                .join();
         advance(2);
         produce("a", "1");
         advance(5);
 
-        assertThat(BackupState.in(cluster.image()).problem()).contains("its rowlock.object-storage.url is memory:other");
+        assertThat(BackupState.in(cluster.image()).problem())
+                .contains("its rowlock.object-storage.url is memory:other");
         assertThat(leader().leaderLog().startOffset()).isZero();
     }
 
     @Test
     void anEmptyPartitionThatMovesToANewNodeDoesNotWaitForTheBucket() {
         start(Map.of());
-        world.store.reassign(Map.of(first, new Reassignment(List.of(1), true))).toCompletableFuture().join();
+        world.store
+                .reassign(Map.of(first, new Reassignment(List.of(1), true)))
+                .toCompletableFuture()
+                .join();
         setBucketDown(true);
         cluster.node(2).replaceDisk();
         cluster.node(2).start();
         advance(15);
 
-        world.store.reassign(Map.of(first, new Reassignment(List.of(2), true))).toCompletableFuture().join();
+        world.store
+                .reassign(Map.of(first, new Reassignment(List.of(2), true)))
+                .toCompletableFuture()
+                .join();
         advance(3);
 
         assertThat(leader().leader()).isEqualTo(2);

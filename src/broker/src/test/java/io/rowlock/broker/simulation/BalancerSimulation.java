@@ -81,7 +81,11 @@ public final class BalancerSimulation extends SeededSimulation {
                                 new Fault.Kind("operator's move", 500, 1, BalancerSimulation::reassign),
                                 new Fault.Kind("retirement", 500, 10, BalancerSimulation::retire),
                                 new Fault.Kind("death", 500, 8, BalancerSimulation::die),
-new Fault.Kind("death of a target", 300, Duration.ofMillis(50), BalancerSimulation::killTarget)))
+                                new Fault.Kind(
+                                        "death of a target",
+                                        300,
+                                        Duration.ofMillis(50),
+                                        BalancerSimulation::killTarget)))
                 .toList();
     }
 
@@ -126,7 +130,8 @@ new Fault.Kind("death of a target", 300, Duration.ofMillis(50), BalancerSimulati
 
     /** Moves take milliseconds here, so a random death would rarely meet one. */
     private static void killTarget(FaultWindow window, SimNode node) {
-        if (window.cluster.topicInfo().partitions().stream().anyMatch(each -> each.addingReplicas().contains(node.id))) {
+        if (window.cluster.topicInfo().partitions().stream()
+                .anyMatch(each -> each.addingReplicas().contains(node.id))) {
             die(window, node);
         }
     }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.balance.BalancerChange;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -42,7 +43,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.cluster.image.EntryEditor;
 
 /** One process's view of the metadata store. It records each position that it sees before the process acts on it. */
 final class SimStore extends ForwardingStore implements LeadershipStore {

@@ -11,13 +11,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.HashSet;
 
 /** Carries out plans until one is empty. All state is in the cluster, so the process may end at any time. */
 final class ReplicaMover {
@@ -68,7 +68,9 @@ final class ReplicaMover {
     /** Starts further moves. Returns false if the plan is complete or outdated. */
     private boolean advance(MovePlan plan, Set<Move<TopicPartition>> waiting) {
         ClusterState state = ClusterState.read(session);
-        if (waiting.stream().anyMatch(move -> !Collections.disjoint(move.added(), state.cordoned()) || isOutdated(plan, state, move))) {
+        if (waiting.stream()
+                .anyMatch(move ->
+                        !Collections.disjoint(move.added(), state.cordoned()) || isOutdated(plan, state, move))) {
             return false;
         }
         boolean complete =
@@ -88,7 +90,8 @@ final class ReplicaMover {
 
     /** Whether someone else, such as the balancer, has begun to move the partition. */
     private static boolean isOutdated(MovePlan plan, ClusterState state, Move<TopicPartition> move) {
-        return state.ongoing().containsKey(move.partition()) && !plan.state().ongoing().containsKey(move.partition());
+        return state.ongoing().containsKey(move.partition())
+                && !plan.state().ongoing().containsKey(move.partition());
     }
 
     /**
@@ -99,7 +102,8 @@ final class ReplicaMover {
         Set<TopicPartition> counted = new HashSet<>(plan.state().ongoing().keySet());
         plan.moves().forEach(move -> counted.add(move.partition()));
         counted.removeAll(plan.stranded());
-        long free = movesMax - state.ongoing().keySet().stream().filter(counted::contains).count();
+        long free = movesMax
+                - state.ongoing().keySet().stream().filter(counted::contains).count();
         List<Move<TopicPartition>> next = new ArrayList<>();
         for (Move<TopicPartition> move : waiting) {
             if (move.added().isEmpty() || state.ongoing().containsKey(move.partition())) {

@@ -80,7 +80,8 @@ final class Scaling {
                     + ", but scale needs ids from 0, as in Kubernetes. Use rowlock cluster drain.");
         }
         Set<Integer> targets = state.nodes().keySet().stream()
-                .filter(id -> id < count && state.isUp(id) && (!state.cordoned().contains(id) || returning.contains(id)))
+                .filter(id ->
+                        id < count && state.isUp(id) && (!state.cordoned().contains(id) || returning.contains(id)))
                 .collect(Collectors.toSet());
         List<Assignment<TopicPartition>> assignments = partitions.stream()
                 .map(each -> {
@@ -92,10 +93,13 @@ final class Scaling {
         try {
             Planner.plan(assignments, new PlanRequest(MovePlan.racks(state), targets, leaving, false, allowFewerRacks));
         } catch (ImpossiblePlanException e) {
-            List<Integer> down = state.nodes().keySet().stream().filter(id -> id < count && !state.isUp(id)).toList();
+            List<Integer> down = state.nodes().keySet().stream()
+                    .filter(id -> id < count && !state.isUp(id))
+                    .toList();
             throw new CommandException(
                     CommandException.Reason.FAILED,
-                    "Cannot scale to " + Output.count(count, "node") + (down.isEmpty() ? "" : " while the nodes " + down + " are down") + ". " + e.getMessage(),
+                    "Cannot scale to " + Output.count(count, "node")
+                            + (down.isEmpty() ? "" : " while the nodes " + down + " are down") + ". " + e.getMessage(),
                     e);
         }
         if (BalancerStatus.describe(session, false).state().equals("upgrading")) {
@@ -155,7 +159,9 @@ final class Scaling {
     private String refusals() {
         return BalancerStatus.describe(session, false).refusals().stream()
                 .filter(refusal -> refusal.reason().equals("retiring-node"))
-                .map(refusal -> (refusal.partitions() == 0 ? " " : " " + refusal.topic() + "-" + refusal.partition() + ": ") + refusal.explanation())
+                .map(refusal ->
+                        (refusal.partitions() == 0 ? " " : " " + refusal.topic() + "-" + refusal.partition() + ": ")
+                                + refusal.explanation())
                 .collect(Collectors.joining());
     }
 

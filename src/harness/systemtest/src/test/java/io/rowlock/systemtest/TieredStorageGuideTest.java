@@ -3,6 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.s3.SeaweedServer;
@@ -28,7 +29,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import io.rowlock.systemtest.process.RowlockProcess;
 
 /** Runs the commands of docs/manage/tiered-storage.md on three nodes, and kills the leader. The value of each record begins with its offset. */
 @SafetyTier
@@ -87,8 +87,13 @@ class TieredStorageGuideTest {
     }
 
     private void assertANodeWithoutTheBucketDoesNotStart() {
-        RowlockProcess killed = cluster.processes().nodes().stream().filter(node -> !node.isAlive()).findFirst().orElseThrow();
-        List<String> names = settings.keySet().stream().filter(name -> name.startsWith("rowlock.object-storage.")).toList();
+        RowlockProcess killed = cluster.processes().nodes().stream()
+                .filter(node -> !node.isAlive())
+                .findFirst()
+                .orElseThrow();
+        List<String> names = settings.keySet().stream()
+                .filter(name -> name.startsWith("rowlock.object-storage."))
+                .toList();
         names.forEach(killed::unset);
         killed.launch();
         assertThat(killed.awaitExit(Duration.ofMinutes(2))).isEqualTo(2);

@@ -237,12 +237,13 @@ final class PartitionCheck {
     private void checkEvictedProducers(Path file) {
         try {
             if (LogFormats.producersIn(disk.readAll(file)) < 0) {
-                findings.add(Finding.damage(
-                        file,
-                        0,
-                        -1,
-                        "it is not a valid producer snapshot",
-                        "copy it from another replica, or delete it; without it, the retry of an evicted batch may be appended again"));
+                findings.add(
+                        Finding.damage(
+                                file,
+                                0,
+                                -1,
+                                "it is not a valid producer snapshot",
+                                "copy it from another replica, or delete it; without it, the retry of an evicted batch may be appended again"));
             }
         } catch (IOException e) {
             findings.add(unreadable(file, e));

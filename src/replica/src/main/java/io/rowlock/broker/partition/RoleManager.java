@@ -73,7 +73,8 @@ final class RoleManager {
         int self = environment.nodeId();
         return before.leader() != PartitionInfo.NO_LEADER
                 && !before.inSyncReplicas().contains(self)
-                && (now.inSyncReplicas().size() > 1 || (before.addingReplicas().contains(self) && !now.isReassigning()));
+                && (now.inSyncReplicas().size() > 1
+                        || (before.addingReplicas().contains(self) && !now.isReassigning()));
     }
 
     /** Takes the assigned role. Does nothing if there is no assignment yet, the log is not usable, or the replica is closing. */
@@ -100,7 +101,7 @@ final class RoleManager {
                                 info.leaderEpoch(),
                                 log.snapshot(),
                                 !log.openTransactions().isEmpty(),
-admitted);
+                                admitted);
     }
 
     private void makeLeader(PartitionInfo info, int minInSyncReplicas) {

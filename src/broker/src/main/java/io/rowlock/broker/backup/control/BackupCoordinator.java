@@ -16,7 +16,6 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
-import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.ports.async.Stages;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,12 +112,14 @@ public final class BackupCoordinator {
     private Manifest replaceMissing(MetadataImage image, ManifestId stored) throws IOException {
         Bucket bucket = node.bucket();
         List<ManifestId> earlier = stored.number() == 0 ? List.of() : bucket.manifests(0);
-        // Replicas evict what two consecutive manifests list, so only the one before the published one has all evicted records.
+        // Replicas evict what two consecutive manifests list, so only the one before the published one has all evicted
+        // records.
         boolean outdated = earlier.isEmpty() || earlier.get(earlier.size() - 1).number() < stored.number() - 1;
         if (outdated && BackupState.holdsEvictedRecords(image)) {
-            throw new IOException("the bucket has " + (earlier.isEmpty() ? "nothing" : "only outdated manifests") + " below "
-                    + bucket.keys().root() + ", but tiered topics need their records from there."
-                    + " Correct rowlock.object-storage.url, or copy those objects to it");
+            throw new IOException(
+                    "the bucket has " + (earlier.isEmpty() ? "nothing" : "only outdated manifests") + " below "
+                            + bucket.keys().root() + ", but tiered topics need their records from there."
+                            + " Correct rowlock.object-storage.url, or copy those objects to it");
         }
         if (earlier.isEmpty() && RestoreOrigin.needsBucket(image)) {
             throw new IOException("the bucket has nothing below "

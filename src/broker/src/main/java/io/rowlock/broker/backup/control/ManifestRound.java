@@ -92,8 +92,10 @@ final class ManifestRound {
     }
 
     private CompletionStage<Boolean> query(int leader) {
-        BackupPartitionsRequest request =
-                new BackupPartitionsRequest().setManifest(base.id().toString()).setFlush(id.nonce()).setLocation(node.store().location());
+        BackupPartitionsRequest request = new BackupPartitionsRequest()
+                .setManifest(base.id().toString())
+                .setFlush(id.nonce())
+                .setLocation(node.store().location());
         return cluster.peers()
                 .send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, REQUEST_TIMEOUT)
                 .exceptionally(failure -> new BackupPartitionsResponse().setProblem(OutageLogger.reason(failure)))

@@ -158,7 +158,8 @@ public final class BucketLogs implements RemoteLogs {
     }
 
     @Override
-    public boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
+    public boolean holdsBack(
+            Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
         RemoteConfig config = partition.settings().remote();
         if (config.copyDisabled() && !config.tiered()) {
             return false;
@@ -177,12 +178,14 @@ public final class BucketLogs implements RemoteLogs {
         return true;
     }
 
-    private boolean mayLackRecords(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
+    private boolean mayLackRecords(
+            Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
         if (!BackupState.in(node.image()).exists()) {
             return false;
         }
         if (manifests.last().id().equals(ManifestId.NONE)) {
-            // A new data directory. A partition is known to be empty only in its first epoch, or from an earlier leader.
+            // A new data directory. A partition is known to be empty only in its first epoch, or from an earlier
+            // leader.
             return log.endOffset() == 0 && leaderEpoch > 0 && !admitted;
         }
         PartitionIndex index = index(partition);

@@ -98,7 +98,7 @@ public final class ManifestCache {
         node.run(node.config().pools().control(), () -> store(node.bucket().readManifest(wanted)))
                 .thenAccept(manifest -> {
                     last = manifest;
-verified = true;
+                    verified = true;
                     problem = "";
                     outage.succeeded();
                 })

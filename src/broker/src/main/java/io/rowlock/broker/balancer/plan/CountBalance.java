@@ -42,7 +42,6 @@ final class CountBalance {
         return balance.run() ? Set.copyOf(balance.targets) : Set.of();
     }
 
-    
     private boolean isDue() {
         return targets.size() > 1 && (plan.view.countsDue() || hasNodesChanged());
     }
@@ -73,7 +72,11 @@ final class CountBalance {
 
     private List<Move<PlannedPartition>> moves(long bytesMax) {
         List<Assignment<PlannedPartition>> assignments = plan.partitions.stream()
-                .map(each -> new Assignment<>(each, each.topic, each.target, plan.disks.size(each) > bytesMax ? Mobility.FIXED : mobility(each)))
+                .map(each -> new Assignment<>(
+                        each,
+                        each.topic,
+                        each.target,
+                        plan.disks.size(each) > bytesMax ? Mobility.FIXED : mobility(each)))
                 .toList();
         Map<Integer, String> racks = plan.view.image().nodes().stream()
                 .collect(Collectors.toMap(NodeInfo::id, node -> plan.nodes.rack(node.id())));
@@ -129,7 +132,7 @@ final class CountBalance {
                 .filter(node -> !plan.disks.fits(node, size, REASON))
                 .findFirst();
         if (tooFull.isPresent()) {
-smallestRejected = Math.min(smallestRejected, size);
+            smallestRejected = Math.min(smallestRejected, size);
             plan.refuse(partition, REASON, noRoom(tooFull.get()));
         } else if (!partition.isHealthy()) {
             plan.refuse(partition, REASON, "The partition moves once all its replicas are in the ISR.");

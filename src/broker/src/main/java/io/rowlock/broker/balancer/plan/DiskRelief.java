@@ -24,7 +24,7 @@ final class DiskRelief {
     }
 
     private static boolean isDeleting(Plan plan, int node) {
-        
+
         return plan.moves().stream()
                 .anyMatch(move -> move.state() == BalancerMove.State.DONE
                         && move.from().contains(node)
@@ -47,7 +47,9 @@ final class DiskRelief {
             RackSpread spread = plan.nodes.spread(partition.target);
             long size = disks.size(partition);
             plan.nodes.targets().stream()
-                    .filter(other -> !partition.target.contains(other) && plan.isReady(other) && disks.fits(other, size, MoveReason.DISK))
+                    .filter(other -> !partition.target.contains(other)
+                            && plan.isReady(other)
+                            && disks.fits(other, size, MoveReason.DISK))
                     .map(other -> PlannedPartition.replace(partition.target, node, other))
                     .filter(target -> !plan.nodes.spread(target).isWorseThan(spread))
                     .min(Comparator.comparingDouble(target ->

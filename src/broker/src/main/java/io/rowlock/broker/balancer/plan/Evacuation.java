@@ -123,9 +123,7 @@ final class Evacuation {
         List<Integer> free = nodes.expectedTargets().stream()
                 .filter(other -> !target.contains(other))
                 .toList();
-        List<Integer> ready = free.stream()
-                .filter(plan::isReady)
-                .toList();
+        List<Integer> ready = free.stream().filter(plan::isReady).toList();
         Integer best = ready.stream()
                 .filter(other -> plan.disks.fits(other, size, reason))
                 .min(Comparator.comparingLong(inSameRack)

@@ -9,16 +9,16 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import java.util.Collections;
-import java.util.HashSet;
 
 /** The moves and refusals of one check, and the placement that results from them. Not thread-safe. */
 final class Plan {
@@ -65,8 +65,9 @@ final class Plan {
             if (partition.info.isReassigning()) {
                 disks.count(partition, partition.info.addingReplicas(), partition.target);
                 // A move that waits for a node copies nothing, and must not block the others.
-                boolean progresses =
-                        partition.hasLeader() && partition.target.stream().allMatch(nodes::isUp) && Collections.disjoint(partition.target, partition.info.offlineReplicas());
+                boolean progresses = partition.hasLeader()
+                        && partition.target.stream().allMatch(nodes::isUp)
+                        && Collections.disjoint(partition.target, partition.info.offlineReplicas());
                 freeSlots -= isOwn(partition) && progresses ? 1 : 0;
             }
         }
@@ -100,7 +101,8 @@ final class Plan {
 
     /** Whether the move ended less than so many intervals ago. */
     boolean hasJustEnded(BalancerMove move, int checks) {
-        return Math.abs(view.nowMillis() - move.endedAtMillis()) < checks * view.settings().interval().toMillis();
+        return Math.abs(view.nowMillis() - move.endedAtMillis())
+                < checks * view.settings().interval().toMillis();
     }
 
     /** Whether a move to the node is likely to complete. */

@@ -25,7 +25,8 @@ final class RackRepair {
             if (new RackSpread(Math.min(racks.size(), partition.target.size()), leastInFullest).equals(spread)) {
                 continue;
             }
-            if (!partition.busy && plan.hasFreeSlot()
+            if (!partition.busy
+                    && plan.hasFreeSlot()
                     && partition.isHealthy()
                     && !plan.isExcluded(partition)
                     && plan.view.mobility().apply(partition.id) != Mobility.FIXED) {
@@ -49,7 +50,8 @@ final class RackRepair {
                 })
                 .toList();
         Optional<Integer> best = better.stream()
-                .filter(node -> plan.isReady(node) && plan.disks.fits(node, plan.disks.size(partition), MoveReason.RACK))
+                .filter(node ->
+                        plan.isReady(node) && plan.disks.fits(node, plan.disks.size(partition), MoveReason.RACK))
                 .min(Comparator.<Integer>comparingInt(node -> Collections.frequency(racks, nodes.rack(node)))
                         .thenComparing(plan.emptiestFirst(partition)));
         if (best.isPresent()) {

@@ -1,9 +1,9 @@
 package io.rowlock.broker.balancer.plan;
 
-import java.util.Collections;
-import org.jspecify.annotations.Nullable;
 import io.rowlock.broker.cluster.balance.BalancerMove;
 import java.time.Duration;
+import java.util.Collections;
+import org.jspecify.annotations.Nullable;
 
 /** Ends the balancer's own moves that cannot complete. It never touches those of an operator. */
 final class StuckMoves {
@@ -14,7 +14,8 @@ final class StuckMoves {
 
     static void resolve(Plan plan) {
         plan.moves().stream()
-                .filter(move -> move.state() == BalancerMove.State.RUNNING && plan.view.nowMillis() - move.startedAtMillis() > SLOW.toMillis())
+                .filter(move -> move.state() == BalancerMove.State.RUNNING
+                        && plan.view.nowMillis() - move.startedAtMillis() > SLOW.toMillis())
                 .forEach(move -> plan.refuse(
                         move.reason(),
                         "Further moves wait for some that have run for over an hour. If producers write faster than these"

@@ -4,12 +4,12 @@ import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.config.TieringConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import io.rowlock.broker.config.TieringConfigs;
 
 /**
  * The newest manifest that the cluster has published.
@@ -50,7 +50,8 @@ public record BackupState(
 
     /** Whether the bucket may have the only copy of some records. */
     public static boolean holdsEvictedRecords(MetadataImage image) {
-        return in(image).exists() && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()));
+        return in(image).exists()
+                && image.topics().stream().anyMatch(topic -> TieringConfigs.isEnabled(topic.configs()));
     }
 
     /** Whether a manifest has been published. */

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Commits a {@link BalancerChange}, if everything that it was planned from still holds. */
 final class BalancerRules {
 
-    private static final String RECOVERING = "Nothing moves until all partitions have recovered from the restore of PostgreSQL.";
+    private static final String RECOVERING =
+            "Nothing moves until all partitions have recovered from the restore of PostgreSQL.";
 
     private BalancerRules() {}
 
@@ -33,10 +34,11 @@ final class BalancerRules {
             return false;
         }
         if (tx.read().recoveryStatus().anyRecovering()) {
-            boolean retires = !ReassignmentConfigs.retiring(change.configs().allNodes()).isEmpty();
-            Refusal refusal = Refusal.general(retires ? MoveReason.RETIRING_NODE : MoveReason.REPLICA_COUNT, RECOVERING);
-            stored.next(stored.evenedNodes(), stored.moves(), List.of(refusal))
-                    .storeIn(tx.entries());
+            boolean retires =
+                    !ReassignmentConfigs.retiring(change.configs().allNodes()).isEmpty();
+            Refusal refusal =
+                    Refusal.general(retires ? MoveReason.RETIRING_NODE : MoveReason.REPLICA_COUNT, RECOVERING);
+            stored.next(stored.evenedNodes(), stored.moves(), List.of(refusal)).storeIn(tx.entries());
             return false;
         }
         Map<PartitionId, StoredPartition> rows =

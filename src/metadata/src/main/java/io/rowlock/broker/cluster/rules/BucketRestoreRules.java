@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
@@ -21,12 +22,11 @@ import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.config.ReassignmentConfigs;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import io.rowlock.broker.cluster.balance.BalancerState;
-import java.util.HashMap;
-import io.rowlock.broker.config.ReassignmentConfigs;
 
 /**
  * Writes the metadata of a backup into a store that no node has used.
@@ -43,7 +43,7 @@ public final class BucketRestoreRules {
             ClusterSecrets.STORED.name(),
             RestoredRights.STORED.name(),
             BalancerState.STORED.name(),
-CopyHistory.STORED.name()));
+            CopyHistory.STORED.name()));
 
     /** Rights that were in doubt stay so until an operator confirms them. */
     private static final RestoredRights UNCONFIRMED = new RestoredRights(1, 0, 0, 0, true, "");

@@ -33,7 +33,15 @@ class BucketRestoreRulesTest {
 
     private MetadataImage restore(MetadataEntries entries, long nextProducerId) {
         MetadataImage backup = MetadataImage.EMPTY.apply(new MetadataDelta(
-                0, true, "original", List.of(), List.of(), Set.of(), Map.of(), BrokerOverrides.NONE.withAllNodes(Map.of("retiring.node.ids", "3", "log.retention.ms", "5")), entries));
+                0,
+                true,
+                "original",
+                List.of(),
+                List.of(),
+                Set.of(),
+                Map.of(),
+                BrokerOverrides.NONE.withAllNodes(Map.of("retiring.node.ids", "3", "log.retention.ms", "5")),
+                entries));
         MetadataTransaction tx = new MetadataTransaction(new InMemoryReader(rows, 0));
         BucketRestoreRules.finish(tx, backup, nextProducerId, new BackupState(MANIFEST, 0, 900, 5, "memory:", ""));
         tx.writeTo(new InMemoryWriter(rows, 0, () -> new UUID(2, 2)));
@@ -53,14 +61,17 @@ class BucketRestoreRulesTest {
                 row,
                 "authenticating-node",
                 row,
-                "balancer", row, "link-epoch", row));
+                "balancer",
+                row,
+                "link-epoch",
+                row));
 
         MetadataImage image = restore(new RestoredRights(9, 9, 1, 1, true, "").addTo(entries), 0);
 
         assertThat(image.entries().kinds())
                 .containsExactly("acl", "backup", "feature", "producer-id-floor", "restored-from");
         assertThat(image.brokerOverrides().allNodes()).containsOnlyKeys("log.retention.ms");
-assertThat(image.entries().rows("acl")).isEqualTo(row);
+        assertThat(image.entries().rows("acl")).isEqualTo(row);
         assertThat(FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE))
                 .isTrue();
         assertThat(image.entries().get(RestoreOrigin.STORED)).contains(new RestoreOrigin("original", MANIFEST, true));

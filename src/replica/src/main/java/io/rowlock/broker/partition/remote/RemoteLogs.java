@@ -49,7 +49,8 @@ public interface RemoteLogs {
      *
      * @param admitted whether the replica caught up with an earlier leader, and has been in the ISR since
      */
-    default boolean holdsBack(Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
+    default boolean holdsBack(
+            Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
         return false;
     }
 }
