@@ -24,10 +24,16 @@ The sources of a projected volume with the users' passwords, at <Secret>/<key>. 
 */}}
 {{- define "rowlock.passwordSources" -}}
 {{- $sources := dict }}
-{{- range $text := . }}
+{{- range $name, $text := . }}
+{{- if not (regexMatch "(?i)\\.ya?ml$" $name) }}
+{{- if regexMatch "kafka\\.strimzi\\.io/v|rowlock\\.io/v" $text }}
+{{- fail (printf "The resources in declarations.files would be ignored, because the name %s does not end with .yaml." $name) }}
+{{- end }}
+{{- continue }}
+{{- end }}
 {{- range regexSplit "(?m)^---.*$" $text -1 }}
 {{- $document := fromYaml . }}
-{{- range $resource := $document.items | default (list $document) }}
+{{- range $resource := ternary $document.items (list $document) (hasSuffix "List" (toString $document.kind)) }}
 {{- $authentication := (($resource).spec).authentication }}
 {{- if hasPrefix "scram" (lower (toString ($authentication).type)) }}
 {{- $key := (($authentication.password).valueFrom).secretKeyRef | default (dict "name" ($resource.metadata).name "key" "password") }}

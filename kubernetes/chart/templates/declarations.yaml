@@ -4,17 +4,19 @@
 {{- fail "declarations.schemas needs the schema registry. Set http.enabled=true and http.expose=true." }}
 {{- end }}
 {{- $files := include "rowlock.declarationFiles" . }}
+{{- /* With a fixed name, a Job that still waits would apply the next release's files with its own options. */}}
+{{- $configMap := print "rowlock-declarations-" (sha256sum $files | trunc 10) }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: rowlock-declarations
+  name: {{ $configMap }}
   labels:
     {{- include "rowlock.labels" . | nindent 4 }}
 data:
   {{- $files | nindent 2 }}
 ---
 {{- $volumes := dict
-  "declarations" (dict "configMap" (dict "name" "rowlock-declarations"))
+  "declarations" (dict "configMap" (dict "name" $configMap))
   "secrets" (dict "projected" (include "rowlock.passwordSources" (fromYaml $files) | fromYaml)) }}
 {{- /* Retries outlast nodes that are still starting. Exit code 2 is an invalid declaration, which no retry fixes. */}}
 {{- $invalid := dict "action" "FailJob" "onExitCodes" (dict "operator" "In" "values" (list 2)) }}

@@ -14,7 +14,7 @@ public final class SecretRotation {
     private SecretRotation() {}
 
     /**
-     * Returns when no running node accepts a secret that existed before the call. An interrupted rotation is completed first.
+     * Returns when only fenced or stopped nodes have a secret that existed before the call. An interrupted rotation is completed first.
      *
      * @return the time at which the new secret was created
      * @throws CommandException with {@link Reason#UNAVAILABLE} if a running node does not confirm a step within the session's timeout

@@ -1,5 +1,7 @@
 package io.rowlock.cli.cluster;
 
+import java.time.Instant;
+import io.rowlock.admin.Node;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
@@ -239,12 +241,14 @@ public final class ClusterCommand extends ClientCommand {
     int rotateSecret(@Mixin Confirmation confirmation) {
         return run(session -> {
             confirmation.require(terminal, "Rotate the cluster secret, and end all console sessions?");
+            Instant rotatedAt = SecretRotation.run(session);
+            List<Integer> down = session.cluster().nodes().values().stream().filter(node -> !node.up()).map(Node::id).toList();
             output().done(
-                            new Row()
-                                    .with(
-                                            "rotatedAt",
-                                            SecretRotation.run(session).toString()),
-                            "Rotated the cluster secret. No running node accepts the old one.");
+                    new Row().with("rotatedAt", rotatedAt.toString()).with("nodesDown", down),
+                    "Rotated the cluster secret. "
+                            + (down.isEmpty()
+                                    ? "No running node accepts the old one."
+                                    : "The nodes " + down + " are down, and accept the old one until they register again. Stop them if they still run."));
         });
     }
 }

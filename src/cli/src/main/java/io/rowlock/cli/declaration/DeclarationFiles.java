@@ -66,7 +66,9 @@ public final class DeclarationFiles {
                 if (name.startsWith(".") || !isNew(entry, isYaml)) {
                     continue;
                 }
-                if (Files.isDirectory(entry)) {
+                if (!Files.exists(entry)) {
+                    throw CommandException.usage(entry + " is a link to something that does not exist. Restore that, or delete the link.");
+                } else if (Files.isDirectory(entry)) {
                     readDirectory(entry, depth + 1);
                 } else if (isYaml) {
                     readFile(entry.toString());
@@ -88,7 +90,12 @@ public final class DeclarationFiles {
     }
 
     private void readFile(String file) {
-        YamlParser.parse(SourceText.read(terminal, file, budget), budget, document -> {
+        SourceText source = SourceText.read(terminal, file, budget);
+        // A failed command leaves an empty file, and the users in it would be deleted.
+        if (source.text().isBlank()) {
+            throw CommandException.usage("There are no resources in " + file + ", because it is empty. Delete it, or write a comment into it.");
+        }
+        YamlParser.parse(source, budget, document -> {
             documents++;
             resources.read(document, field -> readSchema(file, field));
         });

@@ -236,6 +236,19 @@ class DeclarationFilesTest {
     }
 
     @Test
+    void aPartlyMissingCheckoutIsAnError() throws IOException {
+        Files.writeString(directory.resolve("topics.yaml"), TOPIC);
+        Path users = Files.writeString(directory.resolve("users.yaml"), "\n");
+        assertThatThrownBy(() -> read(directory)).hasMessageContaining("users.yaml, because it is empty");
+
+        Files.writeString(users, "# None yet.\n");
+        assertThat(read(directory).topics()).hasSize(1);
+
+        Files.createSymbolicLink(directory.resolve("team"), Path.of("submodule/team"));
+        assertThatThrownBy(() -> read(directory)).hasMessageContaining("team is a link to something that does not exist");
+    }
+
+    @Test
     void aSchemaFileMustBeBelowItsResource() throws IOException {
         Path team = Files.createDirectories(directory.resolve("team"));
         Files.writeString(team.resolve("a.avsc"), "\ufeff\"string\"\r\n");

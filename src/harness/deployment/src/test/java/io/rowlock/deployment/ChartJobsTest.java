@@ -50,7 +50,7 @@ class ChartJobsTest {
 
     private static Map<String, String> files(Manifests manifests) {
         return manifests.all("v1/ConfigMap", V1ConfigMap.class).stream()
-                .filter(map -> "rowlock-declarations".equals(map.getMetadata().getName()))
+                .filter(map -> map.getMetadata().getName().startsWith("rowlock-declarations-"))
                 .findFirst()
                 .orElseThrow()
                 .getData();
@@ -88,6 +88,18 @@ class ChartJobsTest {
                 .containsExactly("alice/password", "shop/bob");
         assertThat(files(render("declarations: {enabled: true}")).values())
                 .containsExactly("{apiVersion: v1, kind: List, items: []}");
+    }
+
+    @Test
+    void aSchemaFileIsNotReadAsAResource() throws IOException {
+        String values = """
+                declarations:
+                  enabled: true
+                  files:
+                    tags.avsc: '{"type": "array", "items": "string"}'
+                    none.yaml: '{apiVersion: v1, kind: List, items: []}'
+                """;
+        assertThat(files(render(values))).containsOnlyKeys("tags.avsc", "none.yaml");
     }
 
     @Test
