@@ -87,6 +87,19 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/UnhealthyPartitionPage'}
         default: {$ref: '#/components/responses/Problem'}
+  /cluster/balancer:
+    get:
+      operationId: getBalancer
+      tags: [Cluster]
+      summary: Show the balancer's moves and refusals
+      description: Needs Describe on the cluster.
+      responses:
+        '200':
+          description: The balancer's state.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Balancer'}
+        default: {$ref: '#/components/responses/Problem'}
   /cluster/throughput:
     get:
       operationId: getThroughput
@@ -1187,6 +1200,64 @@ components:
         problem:
           description: Why the backup is behind.
           type: [string, 'null']
+    Balancer:
+      type: object
+      required: [state, retiringNodes, refusals, moves]
+      properties:
+        state:
+          description: It is upgrading until all nodes support it.
+          type: string
+          enum: ['on', 'off', upgrading]
+        retiringNodes:
+          description: The balancer empties them even while it is off.
+          type: array
+          items: {type: integer}
+        refusals:
+          type: array
+          items: {$ref: '#/components/schemas/BalancerRefusal'}
+        moves:
+          description: The running moves, and the last 100 that have ended. The newest comes first.
+          type: array
+          items: {$ref: '#/components/schemas/BalancerMove'}
+    BalancerMove:
+      type: object
+      required: [number, topic, partition, from, to, bytes, reason, explanation, state, startedAtMs, endedAtMs]
+      properties:
+        number: {type: integer}
+        topic: {type: string}
+        partition: {type: integer}
+        from:
+          type: array
+          items: {type: integer}
+        to:
+          type: array
+          items: {type: integer}
+        bytes: {description: The estimated bytes to copy., type: integer}
+        reason:
+          type: string
+          enum: [retiring-node, dead-node, rack, disk, replica-count, leader-count]
+        explanation: {type: string}
+        state:
+          description: An overridden move was cancelled or replaced by an operator.
+          type: string
+          enum: [running, done, cancelled, overridden]
+        startedAtMs: {type: integer}
+        endedAtMs:
+          type: [integer, 'null']
+    BalancerRefusal:
+      type: object
+      required: [reason, explanation, partitions, topic, partition]
+      properties:
+        reason: {type: string}
+        explanation: {type: string}
+        partitions:
+          description: The number of affected partitions. Null if it is not about certain partitions.
+          type: [integer, 'null']
+        topic:
+          description: Of the first affected partition.
+          type: [string, 'null']
+        partition:
+          type: [integer, 'null']
     Bytes:
       description: |
         A key or a value, or null. It has text if the bytes are valid UTF-8 without control characters, apart from tabs and

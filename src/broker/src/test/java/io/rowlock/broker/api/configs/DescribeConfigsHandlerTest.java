@@ -158,11 +158,11 @@ class DescribeConfigsHandlerTest {
     void aThrottleRateIsListedOnlyWhileItIsSet() {
         String leader = "leader.replication.throttled.rate";
         assertThat(describe(resource(BROKER, "1")).configs())
-                .noneMatch(config -> config.name().contains("throttled"));
+                .noneMatch(config -> config.name().contains("throttled") && !config.name().startsWith("balancer."));
 
         overrides = BrokerOverrides.NONE.withNode(1, Map.of(leader, "100"));
         assertThat(describe(resource(BROKER, "1")).configs())
-                .filteredOn(config -> config.name().contains("throttled"))
+                .filteredOn(config -> config.name().contains("throttled") && !config.name().startsWith("balancer."))
                 .extracting(
                         DescribeConfigsResourceResult::name,
                         DescribeConfigsResourceResult::value,
