@@ -573,6 +573,42 @@ paths:
       responses:
         '204': {description: The row is deleted.}
         default: {$ref: '#/components/responses/Problem'}
+  /outboxes/{outbox}/scheduled:
+    parameters:
+    - {$ref: '#/components/parameters/outbox'}
+    get:
+      operationId: listScheduledRecords
+      tags: [Outboxes]
+      summary: List the scheduled records that are pending
+      description: Needs Describe on the cluster, and lists the topics that the user may describe. Without an id, it covers the 10,000 records that are due first.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      - name: id
+        in: query
+        description: Only the record with this id.
+        schema: {type: string, maxLength: 1000}
+      responses:
+        '200':
+          description: A page, by due time.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ScheduledRecordPage'}
+        default: {$ref: '#/components/responses/Problem'}
+    delete:
+      operationId: cancelScheduledRecord
+      tags: [Outboxes]
+      summary: Cancel a scheduled record
+      description: Needs Alter on the cluster, and Write on the record's topic.
+      parameters:
+      - name: id
+        in: query
+        required: true
+        description: The id of a scheduled record.
+        schema: {type: string, minLength: 1, maxLength: 1000}
+      responses:
+        '204': {description: The record is never delivered.}
+        default: {$ref: '#/components/responses/Problem'}
   /links:
     get:
       operationId: listLinks
@@ -1856,6 +1892,26 @@ components:
     ResourceType:
       type: string
       enum: [topic, group, cluster, transactional-id, delegation-token, user]
+    ScheduledRecord:
+      type: object
+      required: [id, dueMs, topic, partition, role]
+      properties:
+        id: {type: string}
+        dueMs: {type: integer}
+        topic: {type: string}
+        partition:
+          type: [integer, 'null']
+        role: {type: string}
+        key: {description: 'Present, like value, if the user may read the topic.', $ref: '#/components/schemas/Bytes'}
+        value: {$ref: '#/components/schemas/Bytes'}
+    ScheduledRecordPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/ScheduledRecord'}
+        total: {type: integer}
     SearchEnd:
       type: object
       required: [reason, progress, cursor, unavailablePartitions]

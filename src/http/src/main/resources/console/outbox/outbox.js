@@ -1,14 +1,15 @@
-// The page of an outbox, with its backlog and its parked rows.
+// The page of an outbox, with its backlog, its scheduled records and its parked rows.
 
 import { bytes, count, duration, plural, timestamp, words } from '../core/format.js'
 import { api, send } from '../core/http.js'
 import { linkTo, path, segments } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
-import { preview } from '../records/content.js'
 import { topicLink } from '../topics/links.js'
 import { confirmAction } from '../ui/dialog.js'
 import { pagedList, paging } from '../ui/list.js'
 import { badge, notice, pageHeader, rowButton, tabs } from '../ui/page.js'
+import { content } from './content.js'
+import { scheduledTab } from './scheduled.js'
 
 /** @typedef {import('../core/scope.js').Scope} Scope */
 
@@ -18,7 +19,7 @@ import { badge, notice, pageHeader, rowButton, tabs } from '../ui/page.js'
  */
 export function outboxPage(scope, name) {
   const tabName = () => segments()[2] ?? 'backlog'
-  const tab = scope.switching(tabName, inner => (tabName() === 'parked' ? parkedTab : backlogTab)(inner, name))
+  const tab = scope.switching(tabName, inner => (tabName() === 'parked' ? parkedTab : tabName() === 'scheduled' ? scheduledTab : backlogTab)(inner, name))
   /** @type {import('../ui/list.js').PageResource<Api<'ParkedRow'>>} */
   const parked = scope.resource(() => api(path`/outboxes/${name}/parked`, { limit: 1 }))
   return () => {
@@ -26,7 +27,7 @@ export function outboxPage(scope, name) {
     const link = linkTo.outbox(name, 'parked')
     return html`
       ${pageHeader({ title: name, parent: ['Outboxes', '#/outboxes'] })}
-      ${tabs({ Backlog: linkTo.outbox(name), [total ? `Parked rows (${count(total)})` : 'Parked rows']: link })}
+      ${tabs({ Backlog: linkTo.outbox(name), Scheduled: linkTo.outbox(name, 'scheduled'), [total ? `Parked rows (${count(total)})` : 'Parked rows']: link })}
       ${total && tabName() !== 'parked'
         ? notice('warning', html`The relay cannot write ${plural(total, 'row')}. <a href=${link}>Show parked rows</a>`)
         : nothing}
@@ -62,7 +63,6 @@ function backlogTab(scope, name) {
 function parkedTab(scope, name) {
   /** @type {import('../ui/list.js').PageResource<Api<'ParkedRow'>>} */
   const parked = scope.resource(() => api(path`/outboxes/${name}/parked`, paging()))
-  const content = (/** @type {Api<'Bytes'> | undefined} */ part) => (part === undefined ? html`<span class="muted">hidden</span>` : preview(part))
 
   return () => html`
     ${parked.value?.total ? notice('info', 'Fix the cause of a row before you retry it. Otherwise the relay parks it again.') : nothing}

@@ -303,9 +303,9 @@ public final class Broker {
         links.start(ports);
     }
 
-    /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the thread. */
-    public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread) {
-        return outbox.newRelay(name, source, thread);
+    /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the threads. */
+    public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
+        return outbox.newRelay(name, source, thread, sinkThread);
     }
 
     /** Whether this node's replica of the partition is offline. */

@@ -15,14 +15,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** The outbox relays of a running broker. Each has its own thread, so that a stuck source affects nothing else. Thread-safe. */
+/** The outbox relays of a running broker. Each has its own threads, so that a stuck source affects nothing else. Thread-safe. */
 final class RunningRelays {
     private static final System.Logger LOG = System.getLogger(RunningRelays.class.getName());
 
     /** How long a stop waits for the relays to release their leases. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
-    private record Running(OutboxRelay relay, OutboxSource source, StopGate gate, WorkerPool thread) {}
+    private record Running(
+            OutboxRelay relay, OutboxSource source, StopGate gate, WorkerPool thread, WorkerPool sinkThread) {}
 
     private final Broker broker;
     private final Consumer<Throwable> uncaught;
@@ -42,9 +43,14 @@ final class RunningRelays {
             throw new IllegalArgumentException("Outbox " + name + " is already attached: choose another name");
         }
         WorkerPool thread = new WorkerPool("rowlock-outbox-" + name, 1, uncaught);
+        WorkerPool sinkThread = new WorkerPool("rowlock-sinks-" + name, 1, uncaught);
         StopGate gate = new StopGate();
-        OutboxRelay relay = broker.outboxRelay(name, source, task -> gate.run(() -> thread.execute(task)));
-        byName.put(name, new Running(relay, source, gate, thread));
+        OutboxRelay relay = broker.outboxRelay(
+                name,
+                source,
+                task -> gate.run(() -> thread.execute(task)),
+                task -> gate.run(() -> sinkThread.execute(task)));
+        byName.put(name, new Running(relay, source, gate, thread, sinkThread));
         relay.start();
     }
 
@@ -78,6 +84,7 @@ final class RunningRelays {
         }
         for (Running running : relays) {
             running.thread().close();
+            running.sinkThread().close();
         }
     }
 }

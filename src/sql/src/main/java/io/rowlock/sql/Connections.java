@@ -6,6 +6,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +27,8 @@ final class Connections {
             "SET LOCAL bytea_output = hex");
 
     private static final String TOO_MANY_CONNECTIONS = "53300";
+
+    private static final Set<String> NOT_INSTALLED = Set.of("3F000", "42883", "42P01");
 
     private interface Opener {
         Connection open() throws SQLException;
@@ -48,7 +53,22 @@ final class Connections {
         return new Connections(settings::connect, true);
     }
 
-    <T> T use(SqlFunction<Connection, T> work) throws SQLException {
+    /** Runs {@code work} on the calling thread. */
+    <T> CompletionStage<T> call(SqlFunction<Connection, T> work) {
+        try {
+            return CompletableFuture.completedFuture(use(work));
+        } catch (SQLException e) {
+            String advice = NOT_INSTALLED.contains(String.valueOf(e.getSQLState()))
+                    ? ". Install Rowlock's functions in this database with the command install-sql"
+                    : "";
+            // The details of a server error can quote records.
+            String firstLine =
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            return CompletableFuture.failedFuture(new SQLException(firstLine + advice, e.getSQLState()));
+        }
+    }
+
+    private <T> T use(SqlFunction<Connection, T> work) throws SQLException {
         Connection connection = current;
         if (connection == null) {
             requireOpen();
@@ -118,6 +138,19 @@ final class Connections {
         }
         if (closed) {
             close();
+        }
+    }
+
+    /** Closes a dedicated connection between two calls. */
+    void disconnect() {
+        Connection old = current;
+        current = null;
+        if (old != null) {
+            try {
+                old.close();
+            } catch (SQLException e) {
+                logCloseFailure(e);
+            }
         }
     }
 

@@ -25,7 +25,9 @@ public final class InstallScript {
             "position-rules-2",
             "outbox-3",
             "outbox-4",
-            "position-2");
+            "position-2",
+            "schedule-1",
+            "sink-1");
 
     /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
     private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;

@@ -5,6 +5,7 @@ import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import io.rowlock.broker.security.Principal;
 import java.sql.Connection;
@@ -12,11 +13,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -31,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 public final class JdbcOutboxSource implements OutboxSource {
     /** Counting delays the relay, so the metrics stop here. The views are exact. */
     private static final int COUNT_MAX = 100_000;
-
-    private static final Set<String> NOT_INSTALLED = Set.of("3F000", "42883", "42P01");
 
     /** More than a relay leaves unconfirmed. */
     private static final long UNFINISHED_MEMORY_MAX = 2 * PENDING_MEMORY_MAX;
@@ -51,29 +50,35 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String BACKLOG = """
             SELECT (SELECT count(*) FROM (SELECT FROM rowlock.outbox LIMIT ?) AS o),
                 (SELECT extract(epoch FROM clock_timestamp() - min(created_at)) * 1000.0 FROM rowlock.outbox_lanes())::bigint,
-                (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p)""";
+                (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p),
+                pg_catalog.to_regproc('rowlock.outbox_poll') IS NOT NULL""";
 
     private final Connections connections;
+    private final Connections sinkConnections;
     private final @Nullable Principal principal;
 
-    private JdbcOutboxSource(Connections connections, @Nullable Principal principal) {
-        this.connections = connections;
+    /** False until the owner of the database has run a script with scheduled records. */
+    private boolean canPoll;
+
+    private JdbcOutboxSource(Supplier<Connections> connections, @Nullable Principal principal) {
+        this.connections = connections.get();
+        this.sinkConnections = connections.get();
         this.principal = principal;
     }
 
     /** The outbox of the cluster's database. Each call borrows a connection, which must be in auto-commit mode. */
     public static JdbcOutboxSource pooled(DataSource pool) {
-        return new JdbcOutboxSource(Connections.borrowed(pool), null);
+        return new JdbcOutboxSource(() -> Connections.borrowed(pool), null);
     }
 
-    /** The outbox of an application's database, over one connection that is opened when it is needed. */
+    /** The outbox of an application's database, over one connection, and one more for sinks. Each is opened when it is needed. */
     public static JdbcOutboxSource of(SourceSettings settings) {
-        return new JdbcOutboxSource(Connections.dedicated(settings), settings.principal());
+        return new JdbcOutboxSource(() -> Connections.dedicated(settings), settings.principal());
     }
 
     @Override
     public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease) {
-        return call(connection -> query(
+        return connections.call(connection -> query(
                         connection,
                         "SELECT rowlock.outbox_claim(?, ?, ?, ?)",
                         row -> row.getBoolean(1),
@@ -86,7 +91,7 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<Unfinished> unfinished() {
-        return call(connection -> new Unfinished(
+        return connections.call(connection -> new Unfinished(
                 storedBatches(connection),
                 query(
                         connection,
@@ -114,17 +119,34 @@ public final class JdbcOutboxSource implements OutboxSource {
     }
 
     @Override
+    public CompletionStage<Poll> poll(int rowsMax, int bytesMax) {
+        if (!canPoll) {
+            return CompletableFuture.completedFuture(Poll.UNSUPPORTED);
+        }
+        return connections.call(connection -> query(
+                        connection,
+                        "SELECT has_rows, next_due_ms, has_sinks FROM rowlock.outbox_poll(?, ?)",
+                        row -> new Poll(
+                                row.getBoolean(1),
+                                row.getObject(2) == null ? null : Duration.ofMillis(row.getLong(2)),
+                                row.getBoolean(3)),
+                        rowsMax,
+                        bytesMax)
+                .get(0));
+    }
+
+    @Override
     public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
         String[] names = Stream.concat(lanes.stream().map(OutboxRows::laneOf), Stream.of(""))
                 .toArray(String[]::new);
-        return call(connection ->
+        return connections.call(connection ->
                 query(connection, READ, this::toRow, READ_MEMORY_MAX, names, rowsMax, bytesMax, READ_MEMORY_MAX));
     }
 
     @Override
     public CompletionStage<Boolean> write(long token, Duration lease, OutboxChanges changes) {
         List<StoredBatch> batches = changes.batches();
-        return call(connection -> query(
+        return connections.call(connection -> query(
                         connection,
                         "SELECT rowlock.outbox_write(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                         row -> row.getBoolean(1),
@@ -162,13 +184,21 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<Backlog> backlog() {
-        return call(connection -> query(
+        return connections.call(connection -> query(
                         connection,
                         BACKLOG,
-                        row -> new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3)),
+                        row -> {
+                            canPoll = row.getBoolean(4);
+                            return new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3));
+                        },
                         COUNT_MAX,
                         COUNT_MAX)
                 .get(0));
+    }
+
+    @Override
+    public SinkStore sinks() {
+        return new JdbcSinkStore(sinkConnections, principal);
     }
 
     @Override
@@ -179,20 +209,7 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public void close() {
         connections.close();
-    }
-
-    private <T> CompletionStage<T> call(SqlFunction<Connection, T> work) {
-        try {
-            return CompletableFuture.completedFuture(connections.use(work));
-        } catch (SQLException e) {
-            String advice = NOT_INSTALLED.contains(String.valueOf(e.getSQLState()))
-                    ? ". Install Rowlock's functions in this database with the command install-sql"
-                    : "";
-            // The details of a server error can quote records.
-            String firstLine =
-                    String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            return CompletableFuture.failedFuture(new SQLException(firstLine + advice, e.getSQLState()));
-        }
+        sinkConnections.close();
     }
 
     private <T> List<T> query(Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)

@@ -4,11 +4,12 @@ import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.leader.OutboxAppendService;
+import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.protocol.ApiKey;
 import java.util.concurrent.Executor;
 
-/** The outbox relays, and the peer API with which they append. */
+/** The outbox relays, and the peer APIs with which they append and their sinks read. */
 public final class OutboxAssembly implements FeatureAssembly {
 
     private final RelayEnvironment environment;
@@ -19,6 +20,10 @@ public final class OutboxAssembly implements FeatureAssembly {
                         ApiKey.OUTBOX_APPEND,
                         new OutboxAppendService(
                                 node.partitions(), node.threads().readers(), node.clock(), node.scheduler()));
+        node.peers()
+                .serve(
+                        ApiKey.SINK_READ,
+                        new SinkReadService(node.partitions(), node.threads().readers()));
         this.environment = new RelayEnvironment(
                 node.id(),
                 node::image,
@@ -35,7 +40,7 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.random());
     }
 
-    public OutboxRelay newRelay(String name, OutboxSource source, Executor thread) {
-        return new OutboxRelay(name, source, environment, thread);
+    public OutboxRelay newRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
+        return new OutboxRelay(name, source, environment, thread, sinkThread);
     }
 }

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.sink.SinkRunner;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Stages;
@@ -43,6 +44,7 @@ public final class OutboxRelay {
     private final OutboxSource source;
     private final RelayEnvironment environment;
     private final Executor thread;
+    private final SinkRunner sinks;
     private final OutageLogger outage;
     private final LongAdder relayedRows = new LongAdder();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -58,12 +60,17 @@ public final class OutboxRelay {
     private long backlogDueNanos;
     private long reconnectedNanos;
 
-    /** @param thread runs one task at a time, and serves only this relay, because the source may block it */
-    public OutboxRelay(String name, OutboxSource source, RelayEnvironment environment, Executor thread) {
+    /**
+     * @param thread runs one task at a time, and serves only this relay, because the source may block it
+     * @param sinkThread the same for the source's sinks, so that a locked table does not delay the outbox
+     */
+    public OutboxRelay(
+            String name, OutboxSource source, RelayEnvironment environment, Executor thread, Executor sinkThread) {
         this.name = name;
         this.source = source;
         this.environment = environment;
         this.thread = thread;
+        this.sinks = new SinkRunner(name, source.sinks(), environment, sinkThread);
         this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
         this.reconnectedNanos = environment.clock().monotonicNanos();
         this.activeNanos = environment.clock().monotonicNanos() - POLL_INTERVAL_MAX.toNanos() * IDLE_DIVISOR;
@@ -182,15 +189,25 @@ public final class OutboxRelay {
                             succeeded();
                             long now = environment.clock().monotonicNanos();
                             activeNanos = activity == RelaySession.Activity.NONE ? activeNanos : now;
+                            sinks.setActive(current.polled().hasSinks());
                             long interval = Math.max(
                                     POLL_INTERVAL_MIN.toNanos(),
-                                    Math.min(POLL_INTERVAL_MAX.toNanos(), (now - activeNanos) / IDLE_DIVISOR));
+                                    Math.min(
+                                            longestInterval(current, now - began), (now - activeNanos) / IDLE_DIVISOR));
                             return Duration.ofNanos(
                                     activity == RelaySession.Activity.BACKLOG
                                             ? 0
                                             : Math.max(0, began + interval - now));
                         },
                         thread);
+    }
+
+    /** The poll ran during the round, so its due time is counted from the round's end. */
+    private static long longestInterval(RelaySession current, long roundNanos) {
+        Duration untilDue = current.polled().untilDue();
+        return untilDue == null
+                ? POLL_INTERVAL_MAX.toNanos()
+                : Math.min(POLL_INTERVAL_MAX.toNanos(), roundNanos + untilDue.toNanos());
     }
 
     private void succeeded() {
@@ -211,6 +228,7 @@ public final class OutboxRelay {
 
     private void endSession() {
         session = null;
+        sinks.setActive(false);
         backlog = OutboxSource.Backlog.NONE;
     }
 
@@ -223,5 +241,6 @@ public final class OutboxRelay {
         sink.value(BrokerMetrics.OUTBOX_BACKLOG, known.rows(), name);
         sink.value(BrokerMetrics.OUTBOX_AGE, known.age().toMillis() / 1000.0, name);
         sink.value(BrokerMetrics.OUTBOX_PARKED, known.parkedRows(), name);
+        sinks.read(sink);
     }
 }

@@ -39,6 +39,11 @@ final class RelaySession {
     /** A full read normally fits into one batch of the default {@code max.message.bytes}. */
     private static final int READ_BYTES_MAX = 768 * 1024;
 
+    /** Less than a read takes, so that a large number of overdue records does not delay the rows of {@code produce}. */
+    private static final int DUE_ROWS_MAX = 3_000;
+
+    private static final int DUE_BYTES_MAX = 512 * 1024;
+
     private static final int READ_LANES_MAX = 16;
 
     /** Another node may have a working connection to a leader that this one cannot reach. */
@@ -69,6 +74,8 @@ final class RelaySession {
     private long producerId = RecordBatch.NO_PRODUCER_ID;
 
     private short producerEpoch = Short.MAX_VALUE;
+
+    private OutboxSource.Poll polled = OutboxSource.Poll.UNSUPPORTED;
 
     RelaySession(
             String name,
@@ -168,9 +175,22 @@ final class RelaySession {
             }
             List<PartitionId> readLanes = relayPartitions.takeReadable(READ_LANES_MAX);
             BatchPlan plan = new BatchPlan(environment, relayPartitions, checked, image);
-            return source.read(readLanes, READ_ROWS_MAX, READ_BYTES_MAX)
+            return source.poll(DUE_ROWS_MAX, DUE_BYTES_MAX)
+                    .thenComposeAsync(poll -> read(poll, readLanes), thread)
                     .thenComposeAsync(rows -> relay(plan, readLanes, rows, !settled.isEmpty()), thread);
         });
+    }
+
+    private CompletionStage<List<OutboxRow>> read(OutboxSource.Poll poll, List<PartitionId> readLanes) {
+        polled = poll;
+        return poll.hasRows()
+                ? source.read(readLanes, READ_ROWS_MAX, READ_BYTES_MAX)
+                : CompletableFuture.completedFuture(List.of());
+    }
+
+    /** The result of the latest poll. */
+    OutboxSource.Poll polled() {
+        return polled;
     }
 
     private CompletionStage<Activity> relay(
@@ -190,6 +210,7 @@ final class RelaySession {
         int deferred = readToEnd.size() < readLanes.size() && isFull(main) ? main.size() / 2 : 0;
         Set<RelayPartition> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
         boolean more = truncated
+                || Duration.ZERO.equals(polled.untilDue())
                 || parts.values().stream().anyMatch(RelaySession::isFull)
                 || readLanes.size() == READ_LANES_MAX;
         long now = environment.clock().monotonicNanos();

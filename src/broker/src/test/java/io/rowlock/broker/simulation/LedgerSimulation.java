@@ -1,7 +1,10 @@
 package io.rowlock.broker.simulation;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.Durability;
@@ -13,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes transfers through 2 chained services. Each must book and emit every transfer once, in order for each payer.
+ * Each transfer also schedules a reminder through an intake, which must arrive once.
  *
  * <p>The nodes and their relays are product code. The services, their groups and their databases are models, so this simulation tests
  * the documented protocol, and neither the SQL nor the connector. {@code LedgerTest} in the system tests covers those.
@@ -72,6 +77,9 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         private final SimRandom random;
         private final SimLedgerDatabase origin;
         private final List<SimLedgerService> services;
+        private final TopicShape intakeTopic;
+        private final TopicShape reminders;
+        private final SimSinks.Entry intake;
         private long sent;
 
         History(long seed, ModelBug bug) {
@@ -87,6 +95,17 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             services = List.of(
                     new SimLedgerService(cluster, cluster.topic, debited, bug),
                     new SimLedgerService(cluster, debited, createTopic("credited"), bug));
+            intakeTopic = createTopic("reminders.scheduled");
+            reminders = createTopic("reminders");
+            intake = origin.outbox.sinks.add(
+                    intakeTopic.name(), changes -> changes.commands().forEach(this::schedule));
+        }
+
+        private void schedule(SinkChanges.Command command) {
+            long transfer = Long.parseLong(
+                    new String(Objects.requireNonNull(command.record().value()), UTF_8));
+            origin.outbox.schedule(
+                    origin.produce(reminders.name(), transfer, List.of()), Objects.requireNonNull(command.dueMillis()));
         }
 
         private TopicShape createTopic(String name) {
@@ -112,7 +131,10 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             faults.begin();
             for (int step = 0; step < 1_000; step++) {
                 if (random.chance(400)) {
-                    origin.outbox.commit(List.of(origin.produce(sent++)));
+                    origin.outbox.commit(List.of(
+                            origin.produce(sent),
+                            origin.produce(intakeTopic.name(), sent, IntakeChecker.due(world.nowMillis() + 500))));
+                    sent++;
                 }
                 services.forEach(SimLedgerService::maybeFail);
                 services.forEach(service -> maybeExpireProducers(service.output));
@@ -124,6 +146,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
                 advance(Duration.ofSeconds(1));
             }
             services.forEach(this::check);
+            check("topic " + reminders.name(), values(reminders));
             if (!isIdle()) {
                 throw new AssertionError("the ledger is busy 90 s after the last fault: " + world.outboxes + cluster);
             }
@@ -146,7 +169,16 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         }
 
         private boolean isIdle() {
-            return origin.isIdle() && services.stream().allMatch(this::isIdle);
+            return origin.isIdle()
+                    && services.stream().allMatch(this::isIdle)
+                    && isAtEnd(intake, intakeTopic)
+                    && settledLeaders(reminders).size() == reminders.partitions();
+        }
+
+        private boolean isAtEnd(SimSinks.Entry sink, TopicShape topic) {
+            List<PartitionView> leaders = settledLeaders(topic);
+            return leaders.size() == topic.partitions()
+                    && IntStream.range(0, leaders.size()).allMatch(index -> sink.isAtEnd(index, leaders.get(index)));
         }
 
         private boolean isIdle(SimLedgerService service) {
@@ -180,13 +212,17 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
 
         private void check(SimLedgerService service) {
             check("the table before topic " + service.output.name(), service.database.postings);
+            check("topic " + service.output.name(), values(service.output));
+        }
+
+        private List<Long> values(TopicShape topic) {
             List<Long> emitted = new ArrayList<>();
-            for (PartitionView view : settledLeaders(service.output)) {
+            for (PartitionView view : settledLeaders(topic)) {
                 TreeMap<Long, Long> log = new TreeMap<>();
                 OutboxWorkload.read(view, 0, log);
                 emitted.addAll(log.values());
             }
-            check("topic " + service.output.name(), emitted);
+            return emitted;
         }
 
         private void check(String place, List<Long> transfers) {

@@ -75,6 +75,7 @@ class LedgerSimulationTest {
             the leader does not search;            leader.ConditionalAppend; from == view.endOffset();               true;               repeats
             a batch without response is cancelled; RelayPartition;           error == ErrorCode.REQUEST_TIMED_OUT ?; false ?;            repeats
             new rows overtake held ones;           BatchPlan;                candidates = relayPartition.hasHeldRows(); candidates = false; reorders
+            a sink's write keeps the token;        sink.SinkSession;         environment.random().nextLong();        sink.token();       repeats
             """)
     @SuppressWarnings("unchecked") // The mutant is a LedgerSimulation.
     void findsABugThatIsPlantedInTheRelay(String bug, String className, String from, String to, String violation)

@@ -7,6 +7,16 @@ import java.util.Map;
 
 /** Simulates a cluster that relays outboxes under all faults. */
 public final class OutboxSimulation extends SeededSimulation {
+    private final SimOutbox.MoveBug bug;
+
+    public OutboxSimulation() {
+        this(SimOutbox.MoveBug.NONE);
+    }
+
+    OutboxSimulation(SimOutbox.MoveBug bug) {
+        this.bug = bug;
+    }
+
     @Override
     EventCounts run(long seed) {
         SimWorld world = new SimWorld(
@@ -15,6 +25,7 @@ public final class OutboxSimulation extends SeededSimulation {
                 Map.of("replica.lag.time.max.ms", "4000", "producer.id.expiration.ms", "1"));
         SimCluster cluster = new SimCluster(world, 3);
         OutboxWorkload workload = new OutboxWorkload(cluster);
+        world.outboxes.forEach(outbox -> outbox.bug = bug);
         Faults faults = new Faults(cluster, Faults.KINDS);
         cluster.createTopic(1 + world.random.nextInt(2));
         cluster.nodes.forEach(SimNode::start);

@@ -7,6 +7,8 @@ import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.tier.Tier;
+import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +38,13 @@ class OutboxSimulationTest {
                 "batches cancelled",
                 "relay writes fenced",
                 "failovers that lost relay writes",
-                "transactions rolled back");
+                "transactions rolled back",
+                "scheduled records delivered",
+                "cancels committed",
+                "cancels rolled back",
+                "late cancels",
+                "sink writes rejected",
+                "records scheduled by an intake");
     }
 
     @Test
@@ -56,5 +64,27 @@ class OutboxSimulationTest {
             """)
     void findsAPlantedBug(String bug, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change("outbox." + className, from, to), 11);
+    }
+
+    @SafetyTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+            a write keeps the token;         sink.SinkSession; environment.random().nextLong();               sink.token()
+            a write keeps the old positions; sink.SinkSession; plan.end();                                    plan.start()
+            deleted records go unreported;   sink.SinkPlan;    before.nextOffset() < result.logStartOffset(); false
+            """)
+    void findsABugThatIsPlantedInASink(String bug, String className, String from, String to) throws Exception {
+        simulation.assertFinds(bug, new Change("outbox." + className, from, to), 16);
+    }
+
+    @SafetyTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"MOVES_LOCKED_RECORDS, after its cancel", "MOVES_EARLY, before its due time"})
+    void findsABugThatIsPlantedInTheModelOfTheMove(SimOutbox.MoveBug bug, String violation) {
+        assertThat(LongStream.range(0, 20)
+                        .mapToObj(new OutboxSimulation(bug))
+                        .filter(Objects::nonNull)
+                        .findFirst())
+                .hasValueSatisfying(failure -> assertThat(failure).contains("rule 16", violation));
     }
 }

@@ -29,7 +29,7 @@ import org.apache.kafka.common.utils.Utils;
 
 /**
  * Runs transactions in two databases that write to the same partitions, and checks invariant 11 and the order of their records. It
- * also fails the databases over, expires producers and deletes records.
+ * also fails the databases over, expires producers and deletes records. Some transactions schedule and cancel records, for invariant 16.
  */
 final class OutboxWorkload implements Invariant {
     private static final int MISSING_PARTITION = 7;
@@ -44,6 +44,11 @@ final class OutboxWorkload implements Invariant {
         final OutboxRow row;
         final long tick;
         long commitTick = Long.MAX_VALUE;
+
+        /** -1 unless it is a call of {@code schedule}. */
+        long dueMillis = -1;
+
+        boolean cancelled;
 
         Call(SimOutbox outbox, OutboxRow row, long tick) {
             this.outbox = outbox;
@@ -62,6 +67,8 @@ final class OutboxWorkload implements Invariant {
     /** For each partition, the row ids below its high watermark, by offset. */
     private final List<TreeMap<Long, Long>> seen = new ArrayList<>();
 
+    private final IntakeChecker intake;
+
     private long tick;
     private int open;
     private boolean finishing;
@@ -73,6 +80,7 @@ final class OutboxWorkload implements Invariant {
         this.admin = new SimClient(world, "admin", cluster.nodes.size(), cluster.topic);
         this.deletesRecords = random.chance(400);
         world.outboxes.addAll(List.of(new SimOutbox(world, "shop"), new SimOutbox(world, "warehouse")));
+        this.intake = new IntakeChecker(cluster, world.outboxes.get(0));
         IntStream.range(0, cluster.topic.partitions()).forEach(partition -> seen.add(new TreeMap<>()));
     }
 
@@ -111,10 +119,12 @@ final class OutboxWorkload implements Invariant {
                     random.chance(5) ? Integer.valueOf(MISSING_PARTITION) : null,
                     random.chance(200) ? null : new byte[] {(byte) random.nextInt(20)},
                     Long.toString(id).getBytes(StandardCharsets.UTF_8),
-                    List.of(),
+                    IntakeChecker.due(id),
                     random.chance(50) ? LARGE : 10,
                     null);
-            inserted.add(new Call(outbox, row, id));
+            Call call = new Call(outbox, row, id);
+            call.dueMillis = random.chance(250) ? world.nowMillis() + random.nextInt(2_000) : -1;
+            inserted.add(call);
         }
         inserted.forEach(call -> calls.put(call.tick, call));
         if (random.chance(100)) {
@@ -126,7 +136,32 @@ final class OutboxWorkload implements Invariant {
             open--;
             tick++;
             inserted.forEach(call -> call.commitTick = tick);
-            outbox.commit(inserted.stream().map(call -> call.row).toList());
+            outbox.commit(inserted.stream()
+                    .filter(call -> call.dueMillis < 0)
+                    .map(call -> call.row)
+                    .toList());
+            inserted.stream().filter(call -> call.dueMillis >= 0).forEach(this::schedule);
+        });
+    }
+
+    private void schedule(Call call) {
+        call.outbox.schedule(call.row, call.dueMillis);
+        if (random.chance(500)) {
+            open++;
+            world.scheduler.schedule(Duration.ofMillis(random.nextInt(2_000)), () -> cancel(call));
+        }
+    }
+
+    private void cancel(Call call) {
+        if (!call.outbox.cancel(call.tick)) {
+            open--;
+            world.events.count("late cancels");
+            return;
+        }
+        world.scheduler.schedule(Duration.ofMillis(random.nextInt(500)), () -> {
+            open--;
+            call.cancelled = call.outbox.endCancel(call.tick, random.chance(800));
+            world.events.count(call.cancelled ? "cancels committed" : "cancels rolled back");
         });
     }
 
@@ -138,7 +173,14 @@ final class OutboxWorkload implements Invariant {
         }
         PartitionView view = replica.view();
         TreeMap<Long, Long> known = seen.get(partition);
-        read(view, known.isEmpty() ? 0 : known.lastKey() + 1, known);
+        long from = known.isEmpty() ? 0 : known.lastKey() + 1;
+        read(view, from, known);
+        for (long id : known.tailMap(from).values()) {
+            Call call = Objects.requireNonNull(calls.get(id));
+            if (call.dueMillis > world.nowMillis()) {
+                throw new ClientHistory.Violation(16, "row " + id + " is in the log before its due time");
+            }
+        }
         if (!finishing && random.chance(20)) {
             expireProducers(replica);
         }
@@ -186,7 +228,8 @@ final class OutboxWorkload implements Invariant {
                     PartitionView view = cluster.view(info.leader(), info.index());
                     return view != null
                             && view.checkLeader(-1) == ErrorCode.NONE
-                            && view.highWatermark() == view.endOffset();
+                            && view.highWatermark() == view.endOffset()
+                            && intake.isAtEnd(info.index(), view);
                 });
     }
 
@@ -207,6 +250,7 @@ final class OutboxWorkload implements Invariant {
         calls.values().stream()
                 .filter(call -> call.commitTick != Long.MAX_VALUE)
                 .forEach(call -> checkFate(call, delivered.contains(call.tick)));
+        topic.partitions().forEach(info -> intake.check(info.index(), seen.get(info.index())));
     }
 
     private void checkLog(int partition, Collection<Long> ids, Set<Long> delivered) {
@@ -221,6 +265,10 @@ final class OutboxWorkload implements Invariant {
                     key == null || Utils.toPositive(Utils.murmur2(key)) % seen.size() == partition,
                     call,
                     "is in the wrong partition");
+            if (call.dueMillis >= 0) {
+                world.events.count("scheduled records delivered");
+                continue;
+            }
             require(
                     latestCall.merge(call.outbox.name, id, Math::max) < call.commitTick,
                     call,
@@ -236,7 +284,11 @@ final class OutboxWorkload implements Invariant {
         ParkReason reason = call.outbox.parkReason(call.tick);
         Integer partition = call.outbox.sentTo.get(call.tick);
         boolean mayBeLost = partition != null && cluster.wasGivenUp(partition);
-        if (call.row.partition() != null) {
+        if (call.cancelled) {
+            if (delivered || reason != null) {
+                throw new ClientHistory.Violation(16, "row " + call.tick + " left the database after its cancel");
+            }
+        } else if (call.row.partition() != null) {
             require(
                     reason == ParkReason.UNKNOWN_PARTITION && !delivered,
                     call,

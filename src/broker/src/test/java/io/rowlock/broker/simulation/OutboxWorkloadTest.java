@@ -57,7 +57,7 @@ class OutboxWorkloadTest extends SteppedCluster {
     private void relayRows() {
         cluster.createTopic(2);
         cluster.nodes.forEach(SimNode::start);
-        for (int i = 0; i < 500; i++) {
+        for (int i = 0; i < 600; i++) {
             if (i == 100) {
                 workload.finish();
             }

@@ -94,7 +94,7 @@ final class SimBrokerProcess {
                 metadata,
                 BrokerLease.of(membership));
         this.relays = world.outboxes.stream()
-                .map(outbox -> broker.outboxRelay(outbox.name, outbox.over(line), process))
+                .map(outbox -> broker.outboxRelay(outbox.name, outbox.over(line), process, process))
                 .toList();
     }
 

@@ -101,16 +101,20 @@ final class SimLedgerDatabase {
 
     /** Returns the row of {@code rowlock.produce}, which has its id before its transaction commits. */
     OutboxRow produce(long transfer) {
+        return produce(output.name(), transfer, List.of());
+    }
+
+    OutboxRow produce(String topic, long transfer, List<OutboxRow.Header> headers) {
         return new OutboxRow(
                 ++sequence,
                 null,
                 world.clock.wallMillis(),
                 Principal.ANONYMOUS,
-                output.name(),
+                topic,
                 null,
                 new byte[] {LedgerSimulation.payer(transfer)},
                 Long.toString(transfer).getBytes(StandardCharsets.UTF_8),
-                List.of(),
+                headers,
                 10,
                 null);
     }

@@ -5,14 +5,18 @@ import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,24 +24,40 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An application's database with an outbox. It behaves as {@code outbox-1.sql} does, and has a synchronous standby. */
+/** An application's database with an outbox. It behaves as {@code outbox-1.sql} and {@code schedule-1.sql} do, and has a synchronous standby. */
 final class SimOutbox {
     private record Lease(int nodeId, long token, long untilMillis, int server) {}
+
+    /** A violation of the rules of {@code rowlock.outbox_poll}, which is planted in this model. */
+    enum MoveBug {
+        NONE,
+        MOVES_LOCKED_RECORDS,
+        MOVES_EARLY
+    }
+
+    private record Scheduled(OutboxRow row, long dueMillis) {}
 
     /** The tables at one time. */
     private record Tables(
             TreeMap<Long, OutboxRow> rows,
+            Map<Long, Scheduled> scheduled,
             Map<PartitionId, StoredBatch> batches,
             Map<Long, ParkReason> parked,
             @Nullable Lease lease) {}
 
     final String name;
+    final SimSinks sinks;
+    MoveBug bug = MoveBug.NONE;
 
     private final SimWorld world;
     private TreeMap<Long, OutboxRow> rows = new TreeMap<>();
     private Map<PartitionId, StoredBatch> batches = new LinkedHashMap<>();
     private Map<Long, ParkReason> parked = new TreeMap<>();
     private @Nullable Lease lease;
+    private Map<Long, Scheduled> scheduled = new TreeMap<>();
+
+    /** The scheduled records that an open transaction has cancelled. */
+    private final Set<Long> locked = new HashSet<>();
 
     /** The tables before the first asynchronous commit that the standby lacks. */
     private @Nullable Tables replicated;
@@ -50,6 +70,60 @@ final class SimOutbox {
     SimOutbox(SimWorld world, String name) {
         this.world = world;
         this.name = name;
+        this.sinks = new SimSinks(world, () -> commit(List.of()));
+    }
+
+    /** Commits a call of {@code rowlock.schedule}. The record keeps its row id in the outbox. */
+    void schedule(OutboxRow row, long dueMillis) {
+        scheduled.put(row.id(), new Scheduled(row, dueMillis));
+        replicated = null;
+    }
+
+    /** Calls {@code rowlock.cancel}. After a true result, the caller must end the transaction with {@link #endCancel}. */
+    boolean cancel(long id) {
+        return scheduled.containsKey(id) && locked.add(id);
+    }
+
+    /** Returns whether the transaction has committed. A failover has aborted it. */
+    boolean endCancel(long id, boolean commit) {
+        if (!locked.remove(id) || !commit) {
+            return false;
+        }
+        scheduled.remove(id);
+        replicated = null;
+        return true;
+    }
+
+    private OutboxSource.Poll moveDue(int rowsMax) {
+        long now = world.nowMillis() + (bug == MoveBug.MOVES_EARLY ? 200 : 0);
+        List<Scheduled> due = scheduled.values().stream()
+                .filter(each -> each.dueMillis() <= now)
+                .filter(each -> !locked.contains(each.row().id()) || bug == MoveBug.MOVES_LOCKED_RECORDS)
+                .sorted(Comparator.comparingLong(Scheduled::dueMillis))
+                .limit(rowsMax)
+                .toList();
+        for (Scheduled each : due) {
+            beginAsynchronousCommit();
+            scheduled.remove(each.row().id());
+            rows.put(each.row().id(), each.row());
+        }
+        Duration untilDue = scheduled.values().stream()
+                .filter(each -> each.dueMillis() > now)
+                .map(each -> Duration.ofMillis(each.dueMillis() - now))
+                .min(Comparator.naturalOrder())
+                .orElse(null);
+        return new OutboxSource.Poll(!rows.isEmpty(), untilDue, !sinks.isEmpty());
+    }
+
+    private void beginAsynchronousCommit() {
+        if (replicated == null) {
+            replicated = new Tables(
+                    new TreeMap<>(rows),
+                    new TreeMap<>(scheduled),
+                    new LinkedHashMap<>(batches),
+                    new TreeMap<>(parked),
+                    lease);
+        }
     }
 
     void commit(List<OutboxRow> inserted) {
@@ -60,9 +134,11 @@ final class SimOutbox {
     /** Promotes the standby, which lacks the last asynchronous commits. */
     void failOver() {
         server++;
+        locked.clear();
         if (replicated != null) {
             world.events.count("failovers that lost relay writes");
             rows = replicated.rows();
+            scheduled = replicated.scheduled();
             batches = replicated.batches();
             parked = replicated.parked();
             lease = replicated.lease();
@@ -71,7 +147,7 @@ final class SimOutbox {
     }
 
     boolean isEmpty() {
-        return rows.isEmpty() && batches.isEmpty();
+        return rows.isEmpty() && batches.isEmpty() && scheduled.isEmpty();
     }
 
     @Nullable
@@ -122,6 +198,16 @@ final class SimOutbox {
             }
 
             @Override
+            public CompletionStage<Poll> poll(int rowsMax, int bytesMax) {
+                return call(() -> moveDue(rowsMax));
+            }
+
+            @Override
+            public SinkStore sinks() {
+                return sinks.over(connection);
+            }
+
+            @Override
             public void close() {
                 // The connection ends with its process.
             }
@@ -161,8 +247,8 @@ final class SimOutbox {
         }
         if (!changes.batches().isEmpty()) {
             replicated = null;
-        } else if (replicated == null) {
-            replicated = new Tables(new TreeMap<>(rows), new LinkedHashMap<>(batches), new TreeMap<>(parked), held);
+        } else {
+            beginAsynchronousCommit();
         }
         lease = new Lease(held.nodeId(), token + 1, world.nowMillis() + duration.toMillis(), server);
         for (OutboxChanges.Parked each : changes.parked()) {

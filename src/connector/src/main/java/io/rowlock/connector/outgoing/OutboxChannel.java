@@ -3,6 +3,7 @@ package io.rowlock.connector.outgoing;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.context.Context;
 import io.rowlock.client.OutgoingRecord;
+import io.rowlock.connector.ScheduledDelivery;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
@@ -86,7 +87,10 @@ public final class OutboxChannel {
         long begin = metrics.now();
         SQLException failure = null;
         try {
-            Outbox.write(database, tracing.withTraceHeaders(record, trace));
+            Outbox.write(
+                    database,
+                    tracing.withTraceHeaders(record, trace),
+                    message.getMetadata(ScheduledDelivery.class).orElse(null));
         } catch (SQLException e) {
             failure = e;
             throw new IllegalStateException("Channel " + name + " failed to write to the outbox: " + e.getMessage(), e);

@@ -106,7 +106,7 @@ public final class OutgoingChannel {
     private Uni<Void> write(Message<?> message, Context caller) {
         OutgoingRecord record;
         try {
-            record = encoder.encode(message);
+            record = Intake.route(message, encoder.encode(message));
         } catch (RuntimeException | LinkageError e) {
             return nack(message, e);
         }

@@ -2,6 +2,7 @@ package io.rowlock.connector.sql;
 
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.client.RecordHeader;
+import io.rowlock.connector.ScheduledDelivery;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.sql.Connection;
@@ -9,13 +10,20 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Calls {@code rowlock.produce}. */
+/** Calls {@code rowlock.produce} and {@code rowlock.schedule}. */
 public final class Outbox {
 
     private static final String PRODUCE = "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::jsonb, ?::integer)";
+
+    /** Named arguments give the record's parameters the positions that they have in {@link #PRODUCE}. */
+    private static final String SCHEDULE =
+            "SELECT rowlock.schedule(topic => ?::text, key => ?::bytea, value => ?::bytea,"
+                    + " headers => ?::jsonb, partition => ?::integer, id => coalesce(?::text, gen_random_uuid()::text), due => ?::timestamptz)";
 
     private static final String READ_LIMIT = "SELECT coalesce(current_setting('rowlock.max_record_bytes', true), '')";
     private static final String SET_LIMIT = "SELECT set_config('rowlock.max_record_bytes', ?, true)";
@@ -24,9 +32,14 @@ public final class Outbox {
 
     private Outbox() {}
 
-    /** Writes a record in the calling thread's JTA transaction. Blocks. */
-    public static void write(Database database, OutgoingRecord record) throws SQLException {
-        database.inCurrentTransaction(connection -> write(connection, record));
+    /**
+     * Writes a record in the calling thread's JTA transaction. Blocks.
+     *
+     * @param delivery null to write the record without a delay
+     */
+    public static void write(Database database, OutgoingRecord record, @Nullable ScheduledDelivery delivery)
+            throws SQLException {
+        database.inCurrentTransaction(connection -> write(connection, record, delivery));
     }
 
     /**
@@ -47,7 +60,8 @@ public final class Outbox {
         write(
                 connection,
                 new OutgoingRecord(
-                        copy.topic(), copy.partition(), copy.timestampMillis(), copy.key(), copy.value(), headers));
+                        copy.topic(), copy.partition(), copy.timestampMillis(), copy.key(), copy.value(), headers),
+                null);
         // The application's method may run later in this transaction.
         setLimit(connection, limit);
     }
@@ -59,19 +73,30 @@ public final class Outbox {
         }
     }
 
-    private static boolean write(Connection connection, OutgoingRecord record) throws SQLException {
+    private static boolean write(Connection connection, OutgoingRecord record, @Nullable ScheduledDelivery delivery)
+            throws SQLException {
         if (record.timestampMillis() != null) {
             throw new SQLException(
                     "A record for topic " + record.topic() + " sets a timestamp, which the outbox cannot store."
                             + " Remove it, or send it in a header",
                     "22023");
         }
-        try (PreparedStatement produce = connection.prepareStatement(PRODUCE)) {
+        try (PreparedStatement produce = connection.prepareStatement(delivery == null ? PRODUCE : SCHEDULE)) {
             produce.setString(1, record.topic());
             produce.setBytes(2, record.key());
             produce.setBytes(3, record.value());
             produce.setString(4, record.headers().isEmpty() ? null : json(record.headers()));
             produce.setObject(5, record.partition(), Types.INTEGER);
+            if (delivery != null) {
+                produce.setString(6, delivery.getId());
+                // PostgreSQL would round to the nearest microsecond, which can be early.
+                produce.setString(
+                        7,
+                        delivery.getDue()
+                                .plusNanos(999)
+                                .truncatedTo(ChronoUnit.MICROS)
+                                .toString());
+            }
             return produce.execute();
         }
     }

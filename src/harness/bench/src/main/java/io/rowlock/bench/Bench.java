@@ -10,6 +10,7 @@ import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
+import io.rowlock.bench.outbox.ScheduleBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.scale.CompactionBenchmark;
@@ -49,6 +50,7 @@ public final class Bench {
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
                 case "queues" -> QueueBenchmark.run(rest);
+                case "schedule" -> ScheduleBenchmark.run(rest);
                 case "security" -> SecurityBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
                 case "tune" -> Tuning.run(rest);
@@ -76,6 +78,7 @@ public final class Bench {
                 LinkBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
                 QueueBenchmark.USAGE,
+                ScheduleBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
                 CompactionBenchmark.USAGE);

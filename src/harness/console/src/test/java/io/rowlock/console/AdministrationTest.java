@@ -166,6 +166,20 @@ class AdministrationTest extends OnOneNode {
     }
 
     @Test
+    void listsAndCancelsScheduledRecords() throws SQLException {
+        try (Connection connection = node.postgres().connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("SELECT rowlock.schedule('<b>a/b</b>', now() + '1 day', 'timeouts', 'ada', 'unpaid')");
+        }
+
+        user.open(node, "/outboxes/cluster/scheduled");
+        user.seesRow("ada unpaid");
+        user.press("Cancel <b>a/b</b>");
+        user.confirm("Delete record", "Cancelled <b>a/b</b>.");
+        user.sees(".state", "No scheduled records");
+    }
+
+    @Test
     void managesTheVersionsOfASchema() {
         user.open(node, "/schemas");
         user.press("Register schema");

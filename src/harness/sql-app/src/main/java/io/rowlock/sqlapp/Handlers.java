@@ -5,6 +5,7 @@ import io.quarkus.narayana.jta.runtime.TransactionConfiguration;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.ProducerRecord;
 import io.rowlock.connector.Record;
+import io.rowlock.connector.ScheduledDelivery;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.inject.Named;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +24,7 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 
 /**
@@ -34,14 +37,17 @@ public class Handlers {
     private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
     private final Emitter<String> notes;
     private final MutinyEmitter<ProducerRecord<String, String>> tombstones;
+    private final Emitter<String> reminders;
     private final DataSource cluster;
 
     Handlers(
             @Channel("notes") Emitter<String> notes,
             @Channel("tombstones") MutinyEmitter<ProducerRecord<String, String>> tombstones,
+            @Channel("reminders") Emitter<String> reminders,
             @Named("cluster") DataSource cluster) {
         this.notes = notes;
         this.tombstones = tombstones;
+        this.reminders = reminders;
         this.cluster = cluster;
     }
 
@@ -60,6 +66,15 @@ public class Handlers {
         tombstones.sendAndAwait(new ProducerRecord<>(
                 "tombstones", 2, null, value, null, List.of(new RecordHeader("h", new byte[] {-1}))));
         store("letters", value);
+    }
+
+    @Incoming("deadlines")
+    @Transactional
+    void deadline(String due) {
+        ScheduledDelivery delivery = ScheduledDelivery.at(Instant.parse(due));
+        notes.send(Message.of("without id").addMetadata(delivery));
+        notes.send(Message.of("with id").addMetadata(delivery.withId("note")));
+        reminders.send(Message.of("by intake").addMetadata(delivery.withId("reminder")));
     }
 
     @Incoming("retried")

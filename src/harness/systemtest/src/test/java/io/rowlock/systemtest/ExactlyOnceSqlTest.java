@@ -68,11 +68,19 @@ class ExactlyOnceSqlTest {
         query(own, TABLE + ";" + InstallScript.text());
         admin = Clients.admin(node);
         producer = Clients.producer(node, Map.of());
-        Clients.done(admin.createTopics(
-                        List.of("orders", "letters", "retried", "timed", "batches", "parallel", "clustered", "delayed")
-                                .stream()
-                                .map(name -> new NewTopic(name, 4, (short) 1))
-                                .toList())
+        Clients.done(admin.createTopics(List.of(
+                                "orders",
+                                "letters",
+                                "retried",
+                                "timed",
+                                "batches",
+                                "parallel",
+                                "clustered",
+                                "delayed",
+                                "deadlines")
+                        .stream()
+                        .map(name -> new NewTopic(name, 4, (short) 1))
+                        .toList())
                 .all());
         app = startApp();
     }
@@ -113,6 +121,21 @@ class ExactlyOnceSqlTest {
                         WHERE topic = 'receipts' AND 'ce_type' = ANY (header_keys) AND value IN ('a', 'flaky', 'rollback', 'b')
                         ORDER BY id
                         """)).containsExactly("key-a a", "key-flaky flaky", "key-rollback rollback", "key-b b");
+    }
+
+    @Test
+    void metadataSchedulesARecordInTheTransactionOrThroughTheIntake() {
+        query(cluster, "SELECT rowlock.open_intake('reminders')");
+        send("deadlines", 0, "2100-01-01T00:00:00.000000001Z");
+        awaitCommitted("deadlines", 0, 1);
+
+        String pending =
+                "SELECT concat_ws(' ', topic, convert_from(value, 'UTF8'), due AT TIME ZONE 'UTC', id IN ('note', 'reminders.scheduled/reminder'))"
+                        + " FROM rowlock.v_scheduled";
+        assertThat(query(own, pending))
+                .containsExactly(
+                        "notes without id 2100-01-01 00:00:00.000001 f", "notes with id 2100-01-01 00:00:00.000001 t");
+        new OutboxDatabase(cluster, cluster).await(pending, "reminders by intake 2100-01-01 00:00:00.001 t");
     }
 
     /** The next owner of a partition would take an untagged offset for a reset, and repeat the records after it. */

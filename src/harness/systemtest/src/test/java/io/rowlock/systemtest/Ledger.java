@@ -88,7 +88,7 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
         return transfers;
     }
 
-    private static String topic(Cluster cluster, String stem) {
+    static String topic(Cluster cluster, String stem) {
         List<List<Integer>> replicas = IntStream.range(0, PARTITIONS)
                 .mapToObj(partition -> List.of(1 + partition % 3, 1 + (partition + 1) % 3, 1 + (partition + 2) % 3))
                 .toList();

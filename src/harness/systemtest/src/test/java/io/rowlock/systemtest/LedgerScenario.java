@@ -37,6 +37,7 @@ final class LedgerScenario {
     private final Cluster cluster;
     private final Timeline timeline = new Timeline();
     private final FaultRunner runner;
+    private final List<LedgerReminders> reminders = new ArrayList<>();
 
     LedgerScenario(Ledger ledger, Cluster cluster) {
         this.ledger = ledger;
@@ -45,7 +46,9 @@ final class LedgerScenario {
     }
 
     void run() {
-        try (TransferSender sender = new TransferSender(cluster, ledger.start(cluster), SEED)) {
+        String transfers = ledger.start(cluster);
+        ledger.services().forEach(service -> reminders.add(new LedgerReminders(cluster, service)));
+        try (TransferSender sender = new TransferSender(cluster, transfers, SEED)) {
             for (LedgerService service : ledger.services()) {
                 makeAZombie(service);
                 awaitBooked(sender);
@@ -147,6 +150,10 @@ final class LedgerScenario {
             violations.addAll(checker.checkSequence("the table of " + service.side, service.postings()));
             violations.addAll(checker.checkSequence("topic " + service.output, emitted));
             violations.addAll(service.query("SELECT 'parked: ' || message FROM rowlock.v_outbox_parked"));
+        }
+        for (LedgerReminders each : reminders) {
+            await("all scheduled records are delivered", each::isIdle);
+            violations.addAll(each.check());
         }
         violations.addAll(checker.checkDebits(ledger.debit().balances()));
         violations.addAll(checker.checkCredits(ledger.credit().balances()));

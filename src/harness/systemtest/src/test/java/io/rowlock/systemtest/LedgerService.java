@@ -51,7 +51,7 @@ final class LedgerService implements AutoCloseable {
     }
 
     /** The server's port can change with each start. */
-    private PostgresAccess admin() {
+    PostgresAccess admin() {
         PostgresAccess access = server.access();
         return new PostgresAccess(access.url().replaceFirst("[^/]*$", database), access.user(), access.password());
     }

@@ -2,6 +2,7 @@ package io.rowlock.systemtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RunningCommand;
@@ -12,6 +13,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A database with Rowlock's functions.
@@ -38,6 +40,26 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
             throw new AssertionError(e);
         }
         return withApplication(admin, owner, name + "_app");
+    }
+
+    /** Like {@link #create}, with the script of release 80f7a89e. */
+    static OutboxDatabase createReleased(PostgresAccess admin, String name) {
+        PostgresAccess owner = createEmpty(admin, name);
+        run(
+                owner,
+                Stream.of("schema", "outbox-1", "position-rules-1", "position-1")
+                        .map(InstallScript::part)
+                        .toArray(String[]::new));
+        return withApplication(admin, owner, name + "_app");
+    }
+
+    void attachTo(EmbeddedBroker broker, String name) {
+        broker.attachOutbox(name, owner.url(), owner.user(), owner.password());
+    }
+
+    /** Waits until the query's first column has these values. */
+    void await(String sql, String... expected) {
+        Wait.await(sql).untilAsserted(() -> assertThat(query(sql)).containsExactly(expected));
     }
 
     static OutboxDatabase withApplication(PostgresAccess admin, PostgresAccess owner, String role) {

@@ -35,7 +35,7 @@ class OutboxNodeTest {
     }
 
     @Test
-    void relaysBothKindsOfDatabase() {
+    void relaysBothKindsOfDatabase() throws SQLException {
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("outbox-postgres"))) {
             PostgresAccess admin = postgres.access();
             PostgresAccess owner = OutboxDatabase.createEmpty(admin, "shop");
@@ -60,6 +60,15 @@ class OutboxNodeTest {
 
                 assertThat(numbers(Clients.readAll(node, Clients.partitions("events", 1), Map.of())))
                         .containsExactly(1, 2, 3, 4);
+                cluster.run(
+                        "SELECT rowlock.schedule('own', now() + '1 day', 'events', 'k', 'v')",
+                        "SELECT rowlock.open_intake('events')");
+                OutboxDatabase other = OutboxDatabase.withApplication(admin, admin, "other_service");
+                assertThat(List.of("cancel('own')", "open_intake('events')", "close_intake('events')"))
+                        .allSatisfy(call -> assertThatThrownBy(() -> other.run("SELECT rowlock." + call))
+                                .hasMessageStartingWith("42501")
+                                .hasMessageContaining("belongs to another role"));
+                assertThat(cluster.query("SELECT rowlock.cancel('own')")).containsExactly("t");
                 assertThatThrownBy(() -> cluster.run("TABLE rowlock.entry")).hasMessageStartingWith("42501");
                 assertThatThrownBy(() -> OutboxDatabase.run(admin, InstallScript.text()))
                         .hasMessageContaining("belongs to a Rowlock cluster");

@@ -74,6 +74,9 @@ class OutboxRightsTest {
             assertThat(Wait.result(source.read(List.of(), 10, 1_000))).hasSize(1);
             assertThat(Wait.result(source.unfinished()).batches().get(0).rows()).hasSize(1);
             assertThat(Wait.result(source.backlog()).rows()).isEqualTo(1);
+            shop.run("SELECT rowlock.schedule('i', now(), 't', 'key', 'value')", "SELECT rowlock.open_intake('t')");
+            assertThat(Wait.result(source.poll(10, 1_000))).isEqualTo(new OutboxSource.Poll(true, null, true));
+            assertThat(Wait.result(source.sinks().load())).hasSize(1);
         } finally {
             source.close();
         }

@@ -12,6 +12,7 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.Connection;
@@ -112,8 +113,13 @@ class PgBouncerTest {
                 shop.run("SELECT rowlock.produce('pooled', 'k', 'v')");
                 shop.awaitEmpty();
             }
-            assertThat(Clients.readAll(broker::bootstrapServers, Clients.partitions("pooled", 1), Map.of()))
-                    .hasSize(6);
+            shop.run(
+                    "SELECT rowlock.open_intake('pooled')",
+                    "SELECT rowlock.produce('pooled.scheduled', 'k', 'v', '{\"rowlock-due\": \"0\"}')");
+            Wait.await("the scheduled record arrives")
+                    .untilAsserted(() -> assertThat(Clients.readAll(
+                                    broker::bootstrapServers, Clients.partitions("pooled", 1), Map.of()))
+                            .hasSize(7));
             assertThat(shop.query(session))
                     .filteredOn(line -> !before.contains(line))
                     .isEmpty();

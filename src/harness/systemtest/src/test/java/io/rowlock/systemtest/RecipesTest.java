@@ -74,7 +74,14 @@ class RecipesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"cdc-trigger", "event-sourcing", "log-aggregation", "activity-tracking", "stream-processing"})
+            strings = {
+                "cdc-trigger",
+                "event-sourcing",
+                "log-aggregation",
+                "activity-tracking",
+                "stream-processing",
+                "order-timeout"
+            })
     void recipePrintsWhatThePageShows(String recipe) throws IOException {
         String page = read("recipes/" + recipe + ".md");
         assertThat(page).contains("```console\n$ ");

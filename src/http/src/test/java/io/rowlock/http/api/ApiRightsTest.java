@@ -80,6 +80,8 @@ class ApiRightsTest extends OnOneNode {
             GET /outboxes/cluster/parked                |
             POST /outboxes/cluster/parked/1/retry       |
             DELETE /outboxes/cluster/parked/1           |
+            GET /outboxes/cluster/scheduled             |
+            DELETE /outboxes/cluster/scheduled?id=a     |
             GET /links                                  |
             GET /links/any                              |
             GET /links/any/problems                     |

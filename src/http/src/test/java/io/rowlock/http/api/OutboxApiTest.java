@@ -37,7 +37,9 @@ class OutboxApiTest {
                         SELECT rowlock.produce(topic, 'k', 'v') FROM unnest('{read,read,secret}'::text[]) AS topic;
                         INSERT INTO rowlock.outbox_parked (id, created_at, size, role_name, topic, value, reason, message)
                         SELECT 9007199254740992 + n, now(), 1, 'shop', topic, convert_to(repeat('€', 500), 'UTF8'), 'DENIED', 'm'
-                        FROM unnest('{secret,described,read}'::text[]) WITH ORDINALITY AS t (topic, n)""");
+                        FROM unnest('{secret,described,read}'::text[]) WITH ORDINALITY AS t (topic, n);
+                        SELECT rowlock.schedule('../' || topic || ' &', '2100-01-01Z', topic, 'k', 'v')
+                        FROM unnest('{secret,described,read}'::text[]) AS topic""");
             }
             fixture.secure();
             fixture.cluster().setPassword("ada", "password");
@@ -56,8 +58,18 @@ class OutboxApiTest {
             assertThat(ada.get("/outboxes/shop/parked?skip=2").get("total").asInt())
                     .isEqualTo(2);
 
+            JsonNode scheduled = ada.get("/outboxes/shop/scheduled");
+            assertThat(each(scheduled, "/id")).containsExactly("../described &", "../read &");
+            assertThat(each(scheduled, "/value/text")).containsExactly("", "v");
+            assertThat(each(ada.get(scheduled("read")), "/dueMs")).containsExactly("4102444800000");
+            ada.expect(403, "DELETE", scheduled("read"), "");
             retriesAndDiscardsWithAlterAndWrite(fixture, ada);
+            assertThat(each(ada.get("/outboxes/shop/scheduled"), "/topic")).containsExactly("described");
         }
+    }
+
+    private static String scheduled(String topic) {
+        return "/outboxes/shop/scheduled?id=..%2F" + topic + "%20%26";
     }
 
     private static void retriesAndDiscardsWithAlterAndWrite(HttpFixture fixture, ApiClient ada) {
@@ -69,6 +81,10 @@ class OutboxApiTest {
         fixture.cluster().allow("ada", AclOperation.ALTER, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
         assertThat(ada.problem(403, "DELETE", described, "")).contains("write on the topic described");
         ada.expect(404, "DELETE", secret, "");
+        ada.expect(403, "DELETE", scheduled("described"), "");
+        ada.expect(404, "DELETE", scheduled("secret"), "");
+        ada.expect(204, "DELETE", scheduled("read"), "");
+        ada.expect(404, "DELETE", scheduled("read"), "");
 
         ada.expect(204, "POST", read + "/retry", "");
         ada.expect(404, "POST", read + "/retry", "");

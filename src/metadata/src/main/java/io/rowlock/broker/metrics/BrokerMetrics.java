@@ -143,6 +143,14 @@ public final class BrokerMetrics {
             "rowlock_outbox_parked_records",
             "Parked outbox rows, counted up to 100,000. Only the active node reports more than 0",
             "source");
+    public static final Metric OUTBOX_SINK_PROBLEMS = Metric.gauge(
+            "rowlock_outbox_sink_problems",
+            "Sinks of the source that have a problem. Only the active node reports more than 0",
+            "source");
+    public static final Metric OUTBOX_SINK_PARKED = Metric.counter(
+            "rowlock_outbox_sink_parked_records_total",
+            "Records that this node has parked for the source's sinks",
+            "source");
     public static final Metric LINK_LAG_RECORDS = Metric.gauge(
             "rowlock_link_lag_records",
             "Offsets of the source that the link has not copied yet. Only the links' coordinator reports it",
@@ -273,6 +281,8 @@ public final class BrokerMetrics {
                 OUTBOX_BACKLOG,
                 OUTBOX_AGE,
                 OUTBOX_PARKED,
+                OUTBOX_SINK_PROBLEMS,
+                OUTBOX_SINK_PARKED,
                 LINK_LAG_RECORDS,
                 LINK_LAG_SECONDS,
                 LINK_PROBLEMS,

@@ -21,10 +21,13 @@ public final class RecordReader implements AutoCloseable {
 
     private static final int READ_STEP_BYTES = 16 * 1024;
 
+    private static final int LIMITED_HEADERS_MAX = 100_000;
+
     private final RecordBatch batch;
     private final RecordSource source;
     private final int count;
     private int read;
+    private int headersMax = Integer.MAX_VALUE;
 
     private @Nullable ByteBuf record;
     private int recordStart;
@@ -63,6 +66,11 @@ public final class RecordReader implements AutoCloseable {
         }
     }
 
+    /** Makes {@link #next()} throw for a record with more than 100,000 headers. Each takes 2 bytes in a batch, but far more as objects. */
+    public void limitHeaders() {
+        headersMax = LIMITED_HEADERS_MAX;
+    }
+
     /** Steps to the next record; false after the last one. */
     public boolean next() throws InvalidRecordsException {
         if (read == count) {
@@ -92,6 +100,10 @@ public final class RecordReader implements AutoCloseable {
         // A header takes at least two bytes: a larger claim must not make a large list.
         if (headerCount < 0 || headerCount > record.readableBytes() / 2) {
             throw new InvalidRecordsException("record " + read + " claims " + headerCount + " headers");
+        }
+        if (headerCount > headersMax) {
+            throw new InvalidRecordsException(
+                    "record " + read + " has " + headerCount + " headers, but the limit is " + headersMax);
         }
         headers = headerCount == 0 ? List.of() : readHeaders(record, headerCount);
         if (record.isReadable()) {

@@ -83,7 +83,14 @@ public final class SchemaMigration {
                 .configuration(flyway.getConfiguration())
                 .dataSource(dataSource)
                 .placeholders(Stream.of(
-                                "outbox-1", "outbox-2", "outbox-3", "outbox-4", "position-rules-1", "position-rules-2")
+                                "outbox-1",
+                                "outbox-2",
+                                "outbox-3",
+                                "outbox-4",
+                                "position-rules-1",
+                                "position-rules-2",
+                                "schedule-1",
+                                "sink-1")
                         .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);

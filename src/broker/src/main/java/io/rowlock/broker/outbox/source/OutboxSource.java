@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A database with an outbox. The relay makes one call at a time, on a thread that serves only this source, so calls may block.
@@ -38,10 +39,24 @@ public interface OutboxSource {
         public static final Backlog NONE = new Backlog(0, Duration.ZERO, 0);
     }
 
+    /**
+     * The result of {@link #poll}.
+     *
+     * @param hasRows false if a read would certainly find nothing
+     * @param untilDue the time until the next scheduled record is due, or null if none is pending
+     */
+    record Poll(boolean hasRows, @Nullable Duration untilDue, boolean hasSinks) {
+        /** The result for a database whose SQL is too old to have scheduled records. */
+        public static final Poll UNSUPPORTED = new Poll(true, null, false);
+    }
+
     /** Takes the lease and sets the token, unless another node's lease is still valid. Returns whether it did. */
     CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease);
 
     CompletionStage<Unfinished> unfinished();
+
+    /** Moves due records into the main queue, in the order of their due times. It stops after the one that reaches a limit. */
+    CompletionStage<Poll> poll(int rowsMax, int bytesMax);
 
     /**
      * Returns the first rows of each lane and then of the main queue, each in id order. Each of these parts ends with the row that
@@ -56,11 +71,15 @@ public interface OutboxSource {
      */
     CompletionStage<Boolean> write(long token, Duration lease, OutboxChanges changes);
 
+    /** The relay calls it before its first poll, and then regularly. */
     CompletionStage<Backlog> backlog();
+
+    /** The sinks of the same database. Another thread uses them. */
+    SinkStore sinks();
 
     /** Replaces the connection that the source keeps between calls, if it has one. Closes it if the server is shutting down. */
     default void reconnect() {}
 
-    /** Fails the current call and all later ones. Any thread. */
+    /** Fails the current call and all later ones, also those of {@link #sinks}. Any thread. */
     void close();
 }

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,9 +16,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** An application that commits numbered records on 4 connections, and a stock consumer that receives each of them once. */
 final class Load implements AutoCloseable {
@@ -46,13 +42,7 @@ final class Load implements AutoCloseable {
         for (int i = 0; i < WRITERS; i++) {
             connections.add(pipeline.database().connect());
         }
-        consumer = new KafkaConsumer<>(
-                Map.of("bootstrap.servers", pipeline.bootstrap(), "auto.offset.reset", "earliest"),
-                new ByteArrayDeserializer(),
-                new ByteArrayDeserializer());
-        consumer.assign(consumer.partitionsFor(Pipeline.TOPIC).stream()
-                .map(each -> new TopicPartition(each.topic(), each.partition()))
-                .toList());
+        consumer = pipeline.consumer();
     }
 
     /** Commits transactions of 100 records as fast as possible. */

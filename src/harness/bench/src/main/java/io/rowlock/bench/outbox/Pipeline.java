@@ -8,6 +8,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
  * The running processes that carry records from an application's database to the topic {@link #TOPIC}.
@@ -38,6 +43,18 @@ record Pipeline(
     /** The SQL for its value: the number, padded to 256 bytes. */
     static String value(String number) {
         return "rpad(" + number + "::text, 256)";
+    }
+
+    /** A stock consumer of all partitions. */
+    Consumer<byte[], byte[]> consumer() {
+        Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest"),
+                new ByteArrayDeserializer(),
+                new ByteArrayDeserializer());
+        consumer.assign(consumer.partitionsFor(TOPIC).stream()
+                .map(each -> new TopicPartition(each.topic(), each.partition()))
+                .toList());
+        return consumer;
     }
 
     double jvmCpuSeconds() {

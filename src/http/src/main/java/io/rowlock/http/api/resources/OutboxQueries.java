@@ -21,7 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an outbox's tables and resolves its parked rows, over a connection that lasts for one request. Shows only topics that the user may describe. */
+/** Reads an outbox's tables, resolves its parked rows and cancels its scheduled records, over a connection that lasts for one request. Shows only topics that the user may describe. */
 final class OutboxQueries {
 
     private static final System.Logger LOG = System.getLogger(OutboxQueries.class.getName());
@@ -46,6 +46,30 @@ final class OutboxQueries {
 
     private static final String PARKED_TOPIC = "SELECT topic FROM rowlock.outbox_parked WHERE id = ?";
 
+    private static final int SCHEDULED_MAX = 10_000;
+
+    private static final String HAS_SCHEDULED =
+            "SELECT FROM pg_catalog.pg_class WHERE oid = pg_catalog.to_regclass('rowlock.scheduled')::oid";
+    private static final String SCHEDULED_IDS = "SELECT id, topic FROM rowlock.scheduled ORDER BY due, number LIMIT ?";
+    private static final String SCHEDULED_ID = "SELECT id, topic FROM rowlock.scheduled WHERE id = ?::text";
+
+    private static final String SCHEDULED = """
+            SELECT id, topic, partition, role_name, floor(extract(epoch FROM due) * 1000.0)::bigint AS due_ms,
+                substr(key, 1, ?) AS key, length(key) AS key_size, substr(value, 1, ?) AS value, length(value) AS value_size
+            FROM rowlock.scheduled WHERE id = ANY (?) ORDER BY due, number""";
+
+    /** The id may have been used again since the user's right on its topic was checked. */
+    private static final String CANCEL = "DELETE FROM rowlock.scheduled WHERE id = ?::text AND topic = ?::text";
+
+    /** @param content null unless the user may read the topic */
+    record ScheduledRecord(
+            String id,
+            long dueMs,
+            String topic,
+            @Nullable Integer partition,
+            String role,
+            @JsonUnwrapped @Nullable RowContent content) {}
+
     record OutboxBacklog(String topic, long records, long bytes, long ageMs) {}
 
     /** @param content null unless the user may read the topic */
@@ -57,9 +81,9 @@ final class OutboxQueries {
             long parkedAtMs,
             @Schema("Such as UNKNOWN_TOPIC or DENIED.") String reason,
             String message,
-            @JsonUnwrapped @Nullable ParkedContent content) {}
+            @JsonUnwrapped @Nullable RowContent content) {}
 
-    record ParkedContent(
+    record RowContent(
             @Schema("Present, like value, if the user may read the topic.") @Nullable
             ShownBytes key,
 
@@ -93,6 +117,67 @@ final class OutboxQueries {
                     visibleRows(call, connection, PARKED, row -> parkedRow(call, row), bytes, bytes, array);
             return new Page<>(rows, ids.total());
         });
+    }
+
+    /** @param id null for the records that are due first */
+    Page<ScheduledRecord> scheduled(Call call, @Nullable String id) {
+        return use(call, connection -> {
+            Page<String> ids = call.parameters().page(findScheduled(call, connection, id, "id"));
+            if (ids.items().isEmpty()) {
+                return new Page<>(List.of(), ids.total());
+            }
+            int bytes = CONTENT_BYTES + 1;
+            Object array = connection.createArrayOf("text", ids.items().toArray());
+            Sql<ResultSet, ScheduledRecord> record = row -> new ScheduledRecord(
+                    row.getString("id"),
+                    row.getLong("due_ms"),
+                    row.getString("topic"),
+                    row.getObject("partition", Integer.class),
+                    row.getString("role_name"),
+                    content(call, row));
+            return new Page<>(visibleRows(call, connection, SCHEDULED, record, bytes, bytes, array), ids.total());
+        });
+    }
+
+    /** Returns one column. A database with older SQL has no scheduled records, and no id has a NUL. */
+    private static List<String> findScheduled(Call call, Connection connection, @Nullable String id, String column)
+            throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(HAS_SCHEDULED);
+                ResultSet table = statement.executeQuery()) {
+            if (!table.next() || (id != null && id.indexOf('\0') >= 0)) {
+                return List.of();
+            }
+        }
+        return id == null
+                ? visibleRows(call, connection, SCHEDULED_IDS, row -> row.getString(column), SCHEDULED_MAX)
+                : visibleRows(call, connection, SCHEDULED_ID, row -> row.getString(column), id);
+    }
+
+    void cancel(Call call, String id) {
+        call.requireAlterCluster();
+        String topic = use(call, connection -> {
+            for (String found : findScheduled(call, connection, id, "topic")) {
+                call.require(AclOperation.WRITE, found);
+                try (PreparedStatement statement = connection.prepareStatement(CANCEL)) {
+                    statement.setQueryTimeout(TIMEOUT_SECONDS);
+                    statement.setString(1, id);
+                    statement.setString(2, found);
+                    if (statement.executeUpdate() > 0) {
+                        return found;
+                    }
+                }
+            }
+            throw new HttpProblem(
+                    404,
+                    "The outbox " + call.name("outbox")
+                            + " has no pending record with this id. It may have been delivered.");
+        });
+        LOG.log(
+                System.Logger.Level.INFO,
+                "{0} cancelled a scheduled record for topic {1} in the outbox {2}",
+                call.caller().principal(),
+                topic,
+                call.name("outbox"));
     }
 
     void retry(Call call, long id) {
@@ -132,16 +217,21 @@ final class OutboxQueries {
     }
 
     private static ParkedRow parkedRow(Call call, ResultSet row) throws SQLException {
-        String topic = row.getString("topic");
         return new ParkedRow(
                 row.getLong("id"),
-                topic,
+                row.getString("topic"),
                 row.getObject("partition", Integer.class),
                 row.getString("role_name"),
                 row.getLong("parked_at"),
                 row.getString("reason"),
                 row.getString("message"),
-                call.may(AclOperation.READ, topic) ? new ParkedContent(bytes(row, "key"), bytes(row, "value")) : null);
+                content(call, row));
+    }
+
+    private static @Nullable RowContent content(Call call, ResultSet row) throws SQLException {
+        return call.may(AclOperation.READ, row.getString("topic"))
+                ? new RowContent(bytes(row, "key"), bytes(row, "value"))
+                : null;
     }
 
     private static @Nullable ShownBytes bytes(ResultSet row, String column) throws SQLException {

@@ -29,6 +29,9 @@ public final class OutboxRoutes {
 
     private static final Parameter<Long> ROW = Parameter.offset("row", "The id of a parked row.");
 
+    private static final Parameter<String> WANTED_ID = Parameter.text("id", "Only the record with this id.");
+    private static final Parameter<String> ID = Parameter.requiredText("id", "The id of a scheduled record.");
+
     @Schema(name = "Outbox")
     record OutboxStatus(
             @Schema("The outbox in the cluster's own database is named cluster.")
@@ -78,6 +81,20 @@ public final class OutboxRoutes {
                 .returnsNothing(
                         "The row is deleted.",
                         call -> queries.discard(call, call.parameters().get(ROW)));
+        api.get("/outboxes/{outbox}/scheduled", "listScheduledRecords", "List the scheduled records that are pending")
+                .description(rights + " Without an id, it covers the 10,000 records that are due first.")
+                .parameters(Parameters.PAGED)
+                .parameters(WANTED_ID)
+                .returnsPage(
+                        OutboxQueries.ScheduledRecord.class,
+                        "by due time",
+                        call -> queries.scheduled(call, call.parameters().find(WANTED_ID)));
+        api.delete("/outboxes/{outbox}/scheduled", "cancelScheduledRecord", "Cancel a scheduled record")
+                .description("Needs Alter on the cluster, and Write on the record's topic.")
+                .parameters(ID)
+                .returnsNothing(
+                        "The record is never delivered.",
+                        call -> queries.cancel(call, call.parameters().get(ID)));
     }
 
     private static PartialPage<OutboxStatus> list(Call call, NodeStats stats) {

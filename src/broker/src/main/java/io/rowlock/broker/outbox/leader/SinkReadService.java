@@ -1,0 +1,154 @@
+package io.rowlock.broker.outbox.leader;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionLookup;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.remote.RemoteRead;
+import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.broker.peer.PeerService;
+import io.rowlock.log.ReadResult;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.SinkReadRequest;
+import io.rowlock.protocol.message.SinkReadRequest.SinkPartition;
+import io.rowlock.protocol.message.SinkReadResponse;
+import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
+import io.rowlock.protocol.record.RecordBatch;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
+/** Serves SinkRead on a partition's leader: the batches that a {@code read_committed} consumer would process. Thread-safe. */
+public final class SinkReadService implements PeerService<SinkReadRequest, SinkReadResponse> {
+    private static final System.Logger LOG = System.getLogger(SinkReadService.class.getName());
+
+    private final ReplicaManager partitions;
+    private final Executor readers;
+
+    public SinkReadService(ReplicaManager partitions, Executor readers) {
+        this.partitions = partitions;
+        this.readers = readers;
+    }
+
+    @Override
+    public CompletionStage<SinkReadResponse> handle(SinkReadRequest request) {
+        return CompletableFuture.supplyAsync(() -> readAll(request), readers);
+    }
+
+    private SinkReadResponse readAll(SinkReadRequest request) {
+        List<SinkResult> results = new ArrayList<>();
+        int taken = 0;
+        for (SinkPartition wanted : request.partitions()) {
+            PartitionLookup located = partitions.find(request.topicId(), "", wanted.index());
+            Partition partition = located.partition();
+            SinkResult result = partition == null
+                    ? failed(located.error())
+                    : read(partition, wanted, request.maxBytes() - taken, taken == 0);
+            taken += result.batches().length;
+            results.add(result);
+        }
+        return new SinkReadResponse().setResults(results);
+    }
+
+    private static SinkResult failed(ErrorCode error) {
+        return new SinkResult().setErrorCode(error.code());
+    }
+
+    private static SinkResult read(Partition partition, SinkPartition wanted, int room, boolean atLeastOneBatch) {
+        PartitionView view = partition.view();
+        ErrorCode error = view.checkLeader(wanted.currentLeaderEpoch());
+        if (error != ErrorCode.NONE) {
+            return failed(error);
+        }
+        // The sink's previous node has read from a later leader. This log is outdated, and says nothing about a
+        // truncation.
+        if (view.leaderEpoch() < wanted.lastEpoch()) {
+            return failed(ErrorCode.UNKNOWN_LEADER_EPOCH);
+        }
+        LogSnapshot log = view.leaderLog();
+        long start = partition.startOffset(log);
+        long offset = Math.max(start, wanted.offset());
+        SinkResult result = new SinkResult()
+                .setLogStartOffset(start)
+                .setLastStableOffset(view.lastStableOffset())
+                .setNextOffset(offset)
+                .setLastEpoch(offset == wanted.offset() ? wanted.lastEpoch() : -1);
+        if (diverges(log, wanted)) {
+            long epochEnd = log.epochEnd(wanted.lastEpoch()).endOffset();
+            return result.setDivergingOffset(Math.min(offset, epochEnd < 0 ? log.endOffset() : epochEnd));
+        }
+        if (offset >= view.lastStableOffset() || room <= 0) {
+            return result;
+        }
+        try {
+            if (!partition.isEvicted(log, offset)) {
+                // If retention has just removed the offset, the next request finds the new log start.
+                return log.readCommitted(offset, view.lastStableOffset(), room, atLeastOneBatch)
+                                instanceof ReadResult.FetchSlice slice
+                        ? withCommitted(slice, result)
+                        : result;
+            }
+            RemoteRead remote = partition.remote().read(partition, offset, room, atLeastOneBatch, true);
+            if (remote instanceof RemoteRead.Found found) {
+                return withCommitted(found.slice(), result);
+            }
+            return remote instanceof RemoteRead.Unavailable ? failed(ErrorCode.KAFKA_STORAGE_ERROR) : result;
+        } catch (IOException | RuntimeException e) {
+            // A sink repeats its request many times per second, and reports an error that lasts.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read partition " + partition + " for a sink", e);
+            return failed(ErrorCode.KAFKA_STORAGE_ERROR);
+        }
+    }
+
+    /** Two logs that have the same leader epoch at an offset are equal up to that offset. */
+    private static boolean diverges(LogSnapshot log, SinkPartition wanted) {
+        long last = wanted.offset() - 1;
+        return last >= log.endOffset()
+                || (last >= log.startOffset() && wanted.lastEpoch() >= 0 && log.epochOf(last) != wanted.lastEpoch());
+    }
+
+    /** Adds the batches to the result, and releases the slice. */
+    private static SinkResult withCommitted(ReadResult.FetchSlice slice, SinkResult result) throws IOException {
+        byte[] bytes = new byte[slice.records().sizeInBytes()];
+        try {
+            slice.records().readInto(0, ByteBuffer.wrap(bytes));
+        } finally {
+            slice.records().release();
+        }
+        Map<Long, List<AbortedTransaction>> aborted =
+                slice.aborted().stream().collect(Collectors.groupingBy(AbortedTransaction::producerId));
+        ByteBuf batches = Unpooled.wrappedBuffer(bytes);
+        int kept = 0;
+        for (int at = 0; at < bytes.length; ) {
+            RecordBatch batch = new RecordBatch(batches, at);
+            int size = batch.sizeInBytes();
+            if (!batch.hasValidCrc()) {
+                throw new IOException("the batch at offset " + batch.baseOffset() + " fails its CRC check");
+            }
+            result.setNextOffset(batch.nextOffset()).setLastEpoch(batch.partitionLeaderEpoch());
+            if (!batch.isControl() && !isAborted(batch, aborted)) {
+                System.arraycopy(bytes, at, bytes, kept, size);
+                kept += size;
+            }
+            at += size;
+        }
+        return result.setBatches(kept == bytes.length ? bytes : Arrays.copyOf(bytes, kept));
+    }
+
+    private static boolean isAborted(RecordBatch batch, Map<Long, List<AbortedTransaction>> aborted) {
+        return batch.isTransactional()
+                && aborted.getOrDefault(batch.producerId(), List.of()).stream()
+                        .anyMatch(each ->
+                                each.firstOffset() <= batch.baseOffset() && batch.baseOffset() <= each.lastOffset());
+    }
+}

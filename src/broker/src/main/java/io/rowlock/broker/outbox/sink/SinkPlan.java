@@ -1,0 +1,190 @@
+package io.rowlock.broker.outbox.sink;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.broker.outbox.source.Sink.Position;
+import io.rowlock.broker.outbox.source.SinkChanges;
+import io.rowlock.broker.outbox.source.SinkChanges.Parked;
+import io.rowlock.broker.outbox.source.SinkChanges.Reason;
+import io.rowlock.broker.outbox.source.SinkRecord;
+import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
+import io.rowlock.protocol.record.InvalidRecordsException;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the results of one read into records, and into the positions after exactly those records. Not thread-safe. */
+final class SinkPlan {
+    private static final int RECORDS_MAX = 5_000;
+
+    /** A write ends with the record that reaches this, counted like {@link OutboxRow#memoryBytes}. */
+    private static final long MEMORY_MAX = 8 << 20;
+
+    /** This is also the limit of an outbox. */
+    private static final int RECORD_BYTES_MAX = 8 << 20;
+
+    private static final long DECOMPRESSED_BYTES_MAX = 64 << 20;
+
+    final SinkChanges changes;
+    final List<SinkRecord> records = new ArrayList<>();
+
+    private final Map<Integer, Position> start;
+    private long memory;
+
+    /** @throws IllegalStateException if the sink cannot read this topic now */
+    SinkPlan(Sink sink, TopicInfo topic) {
+        if (LinkedTopic.isLinked(topic.configs())) {
+            throw new IllegalStateException("A link copies topic " + topic.name() + ": promote it first");
+        }
+        changes = new SinkChanges(topic.id());
+        if (topic.id().equals(sink.topicId())) {
+            start = sink.positions();
+            return;
+        }
+        start = new TreeMap<>();
+        LinkedTopic link = LinkedTopic.of(topic.configs());
+        if (link != null && link.sourceTopicId().equals(sink.topicId())) {
+            sink.positions().forEach((partition, position) -> moveToCopy(link, partition, position));
+        }
+    }
+
+    /** A promoted copy has the source's offsets up to its copied end, but other leader epochs. */
+    private void moveToCopy(LinkedTopic link, int partition, Position position) {
+        long copiedEnd =
+                partition < link.copiedEnds().size() ? link.copiedEnds().get(partition) : 0;
+        Position moved = position.nextOffset() > copiedEnd
+                ? truncate(partition, position, copiedEnd, copiedEnd)
+                : new Position(position.nextOffset(), -1, copiedEnd);
+        start.put(partition, moved);
+        changes.positions().put(partition, moved);
+    }
+
+    /** The positions to read from. A partition without one starts at its log start offset. */
+    Map<Integer, Position> start() {
+        return start;
+    }
+
+    /** All positions after the write. */
+    Map<Integer, Position> end() {
+        Map<Integer, Position> all = new TreeMap<>(start);
+        all.putAll(changes.positions());
+        return all;
+    }
+
+    boolean isBehind() {
+        return isFull() || changes.positions().values().stream().anyMatch(each -> each.nextOffset() < each.endOffset());
+    }
+
+    private boolean isFull() {
+        return records.size() + changes.parked().size() >= RECORDS_MAX || memory >= MEMORY_MAX;
+    }
+
+    void add(int partition, SinkResult result) {
+        if (isFull()) {
+            return;
+        }
+        Position before = start.get(partition);
+        if (before != null && result.divergingOffset() >= 0) {
+            changes.positions()
+                    .put(partition, truncate(partition, before, result.divergingOffset(), result.lastStableOffset()));
+            return;
+        }
+        if (before != null && before.nextOffset() < result.logStartOffset()) {
+            String message = "The offsets %s to %s were deleted before the sink could read them"
+                    .formatted(before.nextOffset(), result.logStartOffset() - 1);
+            changes.parked().add(Parked.at(partition, before.nextOffset(), Reason.RECORDS_DELETED, message));
+        }
+        Position after = addBatches(
+                partition, Math.max(result.logStartOffset(), before == null ? 0 : before.nextOffset()), result);
+        if (before == null || after.nextOffset() != before.nextOffset()) {
+            changes.positions().put(partition, after);
+        }
+    }
+
+    private Position truncate(int partition, Position before, long divergingOffset, long endOffset) {
+        String message = "The sink had read up to offset %s, but the partition has lost its records from offset %s on"
+                .formatted(before.nextOffset() - 1, divergingOffset);
+        changes.parked().add(Parked.at(partition, divergingOffset, Reason.TRUNCATED, message));
+        return new Position(divergingOffset, -1, endOffset);
+    }
+
+    private Position addBatches(int partition, long from, SinkResult result) {
+        ByteBuf batches = Unpooled.wrappedBuffer(result.batches());
+        for (int at = 0; at < batches.writerIndex(); ) {
+            RecordBatch batch = new RecordBatch(batches, at);
+            long next = addRecords(partition, from, batch);
+            if (isFull()) {
+                return new Position(next, batch.partitionLeaderEpoch(), result.lastStableOffset());
+            }
+            at += batch.sizeInBytes();
+        }
+        return new Position(result.nextOffset(), result.lastEpoch(), result.lastStableOffset());
+    }
+
+    /** Returns the offset to continue at. A leader accepts most compressed batches unread, so their records may be malformed. */
+    private long addRecords(int partition, long from, RecordBatch batch) {
+        long next = batch.baseOffset();
+        try (RecordReader reader = RecordReader.open(batch, DECOMPRESSED_BYTES_MAX)) {
+            reader.limitHeaders();
+            while (reader.next()) {
+                if (reader.offset() < next || reader.offset() > batch.lastOffset()) {
+                    parkRest(partition, Math.max(from, next), batch, "a record has the offset " + reader.offset());
+                    break;
+                }
+                next = reader.offset() + 1;
+                if (reader.offset() >= from) {
+                    addRecord(partition, reader);
+                    if (isFull()) {
+                        return next;
+                    }
+                }
+            }
+        } catch (InvalidRecordsException e) {
+            parkRest(partition, Math.max(from, next), batch, String.valueOf(e.getMessage()));
+        }
+        return batch.nextOffset();
+    }
+
+    private void parkRest(int partition, long offset, RecordBatch batch, String cause) {
+        String message = "The batch that ends at offset %s cannot be read from this offset on: %s"
+                .formatted(batch.lastOffset(), cause);
+        changes.parked().add(Parked.at(partition, offset, Reason.UNREADABLE, message));
+    }
+
+    private void addRecord(int partition, RecordReader reader) {
+        long bytes = length(reader.key()) + length(reader.value());
+        for (RecordReader.Header header : reader.headers()) {
+            bytes += 2 + length(header.key()) + length(header.value());
+        }
+        if (bytes > RECORD_BYTES_MAX) {
+            String message = "The record has " + bytes + " bytes, but the limit is " + RECORD_BYTES_MAX;
+            changes.parked().add(Parked.at(partition, reader.offset(), Reason.TOO_LARGE, message));
+            return;
+        }
+        memory += bytes + OutboxRow.OBJECT_BYTES * (1L + reader.headers().size());
+        List<OutboxRow.Header> headers = reader.headers().stream()
+                .map(header -> new OutboxRow.Header(header.key().toString(UTF_8), copy(header.value())))
+                .toList();
+        records.add(new SinkRecord(
+                partition, reader.offset(), reader.timestamp(), copy(reader.key()), copy(reader.value()), headers));
+    }
+
+    private static long length(@Nullable ByteBuf bytes) {
+        return bytes == null ? 0 : bytes.readableBytes();
+    }
+
+    private static byte @Nullable [] copy(@Nullable ByteBuf bytes) {
+        return bytes == null ? null : ByteBufUtil.getBytes(bytes);
+    }
+}

@@ -1,0 +1,162 @@
+package io.rowlock.broker.outbox.sink;
+
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.broker.outbox.source.SinkStore;
+import io.rowlock.ports.async.Stages;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
+
+/**
+ * Serves the sinks of one source, while this node relays its outbox. That only saves work: a sink's token lets any number of nodes try.
+ * Thread-safe.
+ */
+public final class SinkRunner {
+    private static final System.Logger LOG = System.getLogger(SinkRunner.class.getName());
+
+    private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL_MAX = Duration.ofMillis(250);
+
+    /** The poll interval is the idle time divided by this. */
+    private static final int IDLE_DIVISOR = 100;
+
+    /** A smart shutdown of PostgreSQL waits for every session. */
+    private static final Duration CONNECTION_LIFETIME = Duration.ofSeconds(10);
+
+    private final String name;
+    private final SinkStore store;
+    private final RelayEnvironment environment;
+    private final Executor thread;
+    private final OutageLogger outage;
+    private final LongAdder parkedRecords = new LongAdder();
+    private final AtomicBoolean active = new AtomicBoolean();
+
+    private volatile long problems;
+
+    // Confined to the thread.
+    private final Map<Long, SinkSession> sessions = new TreeMap<>();
+    private boolean running;
+    private long loadDueNanos;
+    private long reconnectedNanos;
+    private long busyNanos;
+
+    /** @param thread runs one task at a time, and serves only this runner, because the store may block it */
+    public SinkRunner(String name, SinkStore store, RelayEnvironment environment, Executor thread) {
+        this.name = name;
+        this.store = store;
+        this.environment = environment;
+        this.thread = thread;
+        this.outage = new OutageLogger(environment.clock(), LOG, "Serving the sinks of outbox " + name);
+    }
+
+    /** Starts the rounds, or ends them after the current one. An inactive runner needs no timer and no connection. */
+    public void setActive(boolean wanted) {
+        if (!active.getAndSet(wanted) && wanted) {
+            thread.execute(this::start);
+        }
+    }
+
+    private void start() {
+        if (!running) {
+            running = true;
+            loadDueNanos = now();
+            reconnectedNanos = now();
+            busyNanos = now();
+            step();
+        }
+    }
+
+    private long now() {
+        return environment.clock().monotonicNanos();
+    }
+
+    private void step() {
+        if (!active.get()) {
+            running = false;
+            sessions.clear();
+            problems = 0;
+            store.disconnect();
+            return;
+        }
+        Stages.call(this::round)
+                .whenCompleteAsync(
+                        (pause, failure) -> {
+                            if (failure == null) {
+                                outage.succeeded();
+                                problems = sessions.values().stream()
+                                        .filter(SinkSession::hasProblem)
+                                        .count();
+                            } else {
+                                outage.failed(failure);
+                                problems = Math.max(1, sessions.size());
+                            }
+                            if (failure == null && pause.isZero()) {
+                                step();
+                            } else {
+                                environment
+                                        .scheduler()
+                                        .schedule(
+                                                failure == null ? pause : LOAD_INTERVAL,
+                                                () -> thread.execute(this::step));
+                            }
+                        },
+                        thread);
+    }
+
+    /** Gives each sink one turn, and returns the pause after that. */
+    private CompletionStage<Duration> round() {
+        long began = now();
+        if (began - reconnectedNanos >= CONNECTION_LIFETIME.toNanos()) {
+            reconnectedNanos = began;
+            store.reconnect();
+        }
+        if (began - loadDueNanos >= 0) {
+            return store.load().thenAcceptAsync(this::update, thread).thenCompose(loaded -> round());
+        }
+        CompletionStage<Boolean> more = CompletableFuture.completedFuture(false);
+        for (SinkSession session : sessions.values()) {
+            more = more.thenComposeAsync(
+                    earlier -> session.turn().thenApply(result -> {
+                        busyNanos = result == SinkSession.Turn.IDLE ? busyNanos : began;
+                        return earlier || result == SinkSession.Turn.BEHIND;
+                    }),
+                    thread);
+        }
+        return more.thenApplyAsync(
+                behind -> {
+                    long interval = Math.max(
+                            POLL_INTERVAL_MIN.toNanos(),
+                            Math.min(POLL_INTERVAL_MAX.toNanos(), (began - busyNanos) / IDLE_DIVISOR));
+                    return Duration.ofNanos(behind ? 0 : Math.max(0, began + interval - now()));
+                },
+                thread);
+    }
+
+    private void update(List<Sink> sinks) {
+        loadDueNanos = now() + LOAD_INTERVAL.toNanos();
+        sessions.keySet().retainAll(sinks.stream().map(Sink::id).collect(Collectors.toSet()));
+        for (Sink sink : sinks) {
+            sessions.computeIfAbsent(
+                            sink.id(), id -> new SinkSession(name, sink, store, environment, thread, parkedRecords))
+                    .reload(sink);
+        }
+    }
+
+    /** Writes the runner's metrics to {@code metrics}. */
+    public void read(MetricSink metrics) {
+        metrics.value(BrokerMetrics.OUTBOX_SINK_PROBLEMS, problems, name);
+        metrics.value(BrokerMetrics.OUTBOX_SINK_PARKED, parkedRecords.sum(), name);
+    }
+}

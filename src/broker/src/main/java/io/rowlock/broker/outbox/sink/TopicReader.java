@@ -1,0 +1,143 @@
+package io.rowlock.broker.outbox.sink;
+
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.SinkReadRequest;
+import io.rowlock.protocol.message.SinkReadRequest.SinkPartition;
+import io.rowlock.protocol.message.SinkReadResponse;
+import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the partitions of one sink from their leaders. Confined to the runner's thread. */
+final class TopicReader {
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(3);
+    private static final int REQUEST_BYTES_MAX = 1 << 20;
+    private static final int ALL_REQUESTS_BYTES_MAX = 4 << 20;
+
+    /** An election makes a partition unreadable for a shorter time. */
+    private static final Duration PROBLEM_DELAY = Duration.ofSeconds(15);
+
+    private final RelayEnvironment environment;
+    private final Executor thread;
+
+    /** The partition that has advanced last comes last, so that a busy one starves no other. */
+    private final Set<Integer> order = new LinkedHashSet<>();
+
+    private @Nullable String error;
+    private long errorSinceNanos;
+
+    TopicReader(RelayEnvironment environment, Executor thread) {
+        this.environment = environment;
+        this.thread = thread;
+    }
+
+    /** Returns the results of the readable partitions, by index and in the order in which they have their turn. */
+    CompletionStage<Map<Integer, SinkResult>> read(TopicInfo topic, Map<Integer, Sink.Position> positions) {
+        order.removeIf(index -> index >= topic.partitions().size());
+        topic.partitions().forEach(partition -> order.add(partition.index()));
+        Map<Integer, List<SinkPartition>> byLeader = new TreeMap<>();
+        for (int index : order) {
+            PartitionInfo partition = topic.partitions().get(index);
+            Sink.Position position = positions.get(index);
+            byLeader.computeIfAbsent(partition.leader(), any -> new ArrayList<>())
+                    .add(new SinkPartition()
+                            .setIndex(index)
+                            .setCurrentLeaderEpoch(partition.leaderEpoch())
+                            .setOffset(position == null ? -1 : position.nextOffset())
+                            .setLastEpoch(position == null ? -1 : position.leaderEpoch()));
+        }
+        int maxBytes = Math.min(REQUEST_BYTES_MAX, ALL_REQUESTS_BYTES_MAX / byLeader.size());
+        Map<Integer, SinkResult> results = new HashMap<>();
+        Map<Integer, String> errors = new TreeMap<>();
+        return Stages.forEach(
+                        byLeader.entrySet(),
+                        led -> send(
+                                        led.getKey(),
+                                        new SinkReadRequest()
+                                                .setTopicId(topic.id())
+                                                .setMaxBytes(maxBytes)
+                                                .setPartitions(led.getValue()))
+                                .handleAsync(
+                                        (response, failure) -> {
+                                            if (failure != null) {
+                                                errors.put(led.getValue().get(0).index(), OutageLogger.reason(failure));
+                                            } else {
+                                                collect(led.getValue(), response, results, errors);
+                                            }
+                                            return true;
+                                        },
+                                        thread))
+                .thenApplyAsync(
+                        done -> {
+                            noteErrors(topic, errors);
+                            Map<Integer, SinkResult> ordered = new LinkedHashMap<>();
+                            order.forEach(index -> ordered.computeIfAbsent(index, results::get));
+                            return ordered;
+                        },
+                        thread);
+    }
+
+    private CompletionStage<SinkReadResponse> send(int leader, SinkReadRequest request) {
+        return leader == PartitionInfo.NO_LEADER
+                ? CompletableFuture.failedFuture(new IllegalStateException("it has no leader"))
+                : environment.peers().send(leader, ApiKey.SINK_READ, request, SinkReadResponse.class, REQUEST_TIMEOUT);
+    }
+
+    private static void collect(
+            List<SinkPartition> wanted,
+            SinkReadResponse response,
+            Map<Integer, SinkResult> results,
+            Map<Integer, String> errors) {
+        for (int i = 0; i < wanted.size(); i++) {
+            SinkResult result = response.results().get(i);
+            if (result.errorCode() == ErrorCode.NONE.code()) {
+                results.put(wanted.get(i).index(), result);
+            } else {
+                errors.put(
+                        wanted.get(i).index(),
+                        ErrorCode.forCode(result.errorCode()).name());
+            }
+        }
+    }
+
+    private void noteErrors(TopicInfo topic, Map<Integer, String> errors) {
+        if (error == null) {
+            errorSinceNanos = environment.clock().monotonicNanos();
+        }
+        error = errors.entrySet().stream()
+                .map(first ->
+                        "Partition " + topic.name() + "-" + first.getKey() + " cannot be read: " + first.getValue())
+                .findFirst()
+                .orElse(null);
+    }
+
+    void moveToEnd(Collection<Integer> partitions) {
+        partitions.forEach(order::remove);
+        order.addAll(partitions);
+    }
+
+    /** Returns null unless reads have failed for a while. */
+    @Nullable
+    String problem() {
+        return environment.clock().monotonicNanos() - errorSinceNanos >= PROBLEM_DELAY.toNanos() ? error : null;
+    }
+}

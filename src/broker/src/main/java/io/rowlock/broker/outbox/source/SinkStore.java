@@ -1,0 +1,31 @@
+package io.rowlock.broker.outbox.source;
+
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The sinks of a source. One thread makes one call at a time, and calls may block. Each call is atomic. A failed call may still take
+ * effect, even later.
+ */
+public interface SinkStore {
+
+    CompletionStage<List<Sink>> load();
+
+    /**
+     * Applies the changes, and replaces the sink's token.
+     *
+     * @return the number of records that the database has parked itself; empty, with nothing changed, if the stored token differs
+     */
+    CompletionStage<OptionalInt> write(Sink sink, long nextToken, SinkChanges changes);
+
+    /** Stores the problem that operators see, or removes it. */
+    CompletionStage<Void> report(Sink sink, @Nullable String problem);
+
+    /** Closes the connection that the store keeps between calls, if it has one. The next call opens another. */
+    default void disconnect() {}
+
+    /** See {@link OutboxSource#reconnect}. */
+    default void reconnect() {}
+}

@@ -1,0 +1,110 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.broker.outbox.source.SinkChanges;
+import io.rowlock.broker.outbox.source.SinkStore;
+import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.security.Principal;
+import io.rowlock.testkit.SimRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The sinks of a simulated database. They behave as {@code sink-1.sql} does, and each write is durable. */
+final class SimSinks {
+    /** One sink, with what it has parked. */
+    static final class Entry {
+        final List<SinkChanges.Parked> parked = new ArrayList<>();
+        Sink sink;
+
+        private final Consumer<SinkChanges> target;
+
+        private Entry(Sink sink, Consumer<SinkChanges> target) {
+            this.sink = sink;
+            this.target = target;
+        }
+
+        /** Whether the sink has read exactly the leader's log. */
+        boolean isAtEnd(int partition, PartitionView leader) {
+            Sink.Position position = sink.positions().get(partition);
+            long last = leader.endOffset() - 1;
+            return position != null
+                    && position.nextOffset() == leader.endOffset()
+                    && (position.leaderEpoch() < 0
+                            || last < leader.openLog().startOffset()
+                            || position.leaderEpoch() == leader.openLog().epochOf(last));
+        }
+    }
+
+    private final SimWorld world;
+    private final SimRandom random;
+    private final Runnable commit;
+    private final List<Entry> entries = new ArrayList<>();
+
+    /** @param commit makes the database's earlier changes durable */
+    SimSinks(SimWorld world, Runnable commit) {
+        this.world = world;
+        this.random = world.chanceOf("sinks");
+        this.commit = commit;
+    }
+
+    /** @param target receives each applied write */
+    Entry add(String topic, Consumer<SinkChanges> target) {
+        Entry entry = new Entry(new Sink(entries.size(), topic, Principal.ANONYMOUS, 0, null, Map.of(), null), target);
+        entries.add(entry);
+        return entry;
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    /** A process's view of these sinks. */
+    SinkStore over(SimStoreConnection connection) {
+        return new SinkStore() {
+            @Override
+            public CompletionStage<List<Sink>> load() {
+                return connection.call(() -> CompletableFuture.completedFuture(
+                        entries.stream().map(entry -> entry.sink).toList()));
+            }
+
+            @Override
+            public CompletionStage<OptionalInt> write(Sink sink, long nextToken, SinkChanges changes) {
+                if (random.chance(10)) {
+                    world.events.count("sink writes that arrived after their timeout");
+                    world.scheduler.schedule(
+                            Duration.ofMillis(random.nextInt(2_000)), () -> apply(sink, nextToken, changes));
+                    return CompletableFuture.failedFuture(new IllegalStateException("simulated timeout"));
+                }
+                return connection.call(() -> CompletableFuture.completedFuture(apply(sink, nextToken, changes)));
+            }
+
+            @Override
+            public CompletionStage<Void> report(Sink sink, @Nullable String problem) {
+                return connection.call(() -> CompletableFuture.completedFuture(null));
+            }
+        };
+    }
+
+    private OptionalInt apply(Sink expected, long nextToken, SinkChanges changes) {
+        Entry entry = entries.get((int) expected.id());
+        if (entry.sink.token() != expected.token()) {
+            world.events.count("sink writes rejected");
+            return OptionalInt.empty();
+        }
+        Map<Integer, Sink.Position> positions = new TreeMap<>(entry.sink.positions());
+        positions.putAll(changes.positions());
+        entry.sink = entry.sink.at(nextToken, changes.topicId(), positions);
+        entry.parked.addAll(changes.parked());
+        entry.target.accept(changes);
+        commit.run();
+        return OptionalInt.of(0);
+    }
+}

@@ -1,0 +1,33 @@
+package io.rowlock.sql;
+
+import io.rowlock.broker.outbox.source.OutboxRow;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Base64;
+import java.util.List;
+
+/** Writes a record's headers as JSON that PostgreSQL accepts. */
+final class HeaderJson {
+    private static final char REPLACEMENT = 0xFFFD;
+
+    private HeaderJson() {}
+
+    /** The array that {@code rowlock.produce} takes. It keeps the order, repeated names and binary values. */
+    static String array(List<OutboxRow.Header> headers) {
+        JsonArray all = new JsonArray();
+        for (OutboxRow.Header header : headers) {
+            byte[] value = header.value();
+            JsonObject one = new JsonObject().put("key", withoutNul(header.key()));
+            all.add(
+                    value == null
+                            ? one.putNull("value")
+                            : one.put("base64", Base64.getEncoder().encodeToString(value)));
+        }
+        return all.encode();
+    }
+
+    /** PostgreSQL's text has no NUL. */
+    static String withoutNul(String text) {
+        return text.replace('\0', REPLACEMENT);
+    }
+}
