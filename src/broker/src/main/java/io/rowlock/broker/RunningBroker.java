@@ -106,7 +106,12 @@ public final class RunningBroker {
                 ports.clock(), ports.scheduler(), VertxInternals.eventLoops(dependencies.vertx()), workers.owners());
         this.broker = new Broker(
                 config,
-                new BrokerPorts(ports.clock(), gate.guard(ports.scheduler()), ports.random(), ports.logLevels()),
+                new BrokerPorts(
+                        ports.clock(),
+                        gate.guard(ports.scheduler()),
+                        ports.random(),
+                        ports.logLevels(),
+                        ports.schemas()),
                 workers,
                 dependencies.directory(),
                 dependencies.stores(),

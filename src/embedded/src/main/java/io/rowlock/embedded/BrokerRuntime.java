@@ -22,6 +22,7 @@ import io.rowlock.net.server.ListenException;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import io.vertx.core.Vertx;
@@ -62,15 +63,21 @@ final class BrokerRuntime implements AutoCloseable {
     private final TcpPeerNetwork network = new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "rowlock-embedded");
 
     private final BrokerSecurity security;
+    private final RecordSchemas schemas;
     private final int port;
     private final RunningBroker broker;
     /** Null if the client listener is not secured. */
     private final @Nullable AdminListener admin;
 
     private BrokerRuntime(
-            int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security)
+            int wantedPort,
+            @Nullable Path dataDirectory,
+            BrokerSettings settings,
+            BrokerSecurity security,
+            RecordSchemas schemas)
             throws Exception {
         this.security = security;
+        this.schemas = schemas;
         parts.add(() -> Blocking.await("Stopping the event loops", vertx.close().toCompletionStage()));
         try {
             port = wantedPort == 0 ? FreePort.find(HOST, random) : wantedPort;
@@ -101,9 +108,13 @@ final class BrokerRuntime implements AutoCloseable {
      * @param dataDirectory null for temporary data
      */
     static BrokerRuntime start(
-            int wantedPort, @Nullable Path dataDirectory, BrokerSettings settings, BrokerSecurity security) {
+            int wantedPort,
+            @Nullable Path dataDirectory,
+            BrokerSettings settings,
+            BrokerSecurity security,
+            RecordSchemas schemas) {
         try {
-            return new BrokerRuntime(wantedPort, dataDirectory, settings, security);
+            return new BrokerRuntime(wantedPort, dataDirectory, settings, security, schemas);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new EmbeddedBrokerException("The start of the broker was interrupted", e);
@@ -140,7 +151,7 @@ final class BrokerRuntime implements AutoCloseable {
 
         RunningBroker started = RunningBroker.start(
                 new BrokerConfig(NODE_ID, Durability.ASYNC, 0, settings, EVENT_LOOPS),
-                new BrokerPorts(clock, scheduler, random, new NoLogLevels()),
+                new BrokerPorts(clock, scheduler, random, new NoLogLevels(), schemas),
                 new RunningBroker.Dependencies(
                         vertx, directory, new BrokerStores(store, storage.groups(store), store), membership, metadata),
                 List.of(),

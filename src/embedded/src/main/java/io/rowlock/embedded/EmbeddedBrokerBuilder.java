@@ -5,6 +5,7 @@ import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.sasl.InitialUser;
+import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
@@ -32,6 +33,7 @@ public final class EmbeddedBrokerBuilder {
     private final List<Acl> acls = new ArrayList<>();
     private final List<SourceSettings> outboxSources = new ArrayList<>();
     private @Nullable ListenerKey key;
+    private RecordSchemas schemas = RecordSchemas.NONE;
     private int port;
     private boolean closesAtExit = true;
     private @Nullable Path dataDirectory;
@@ -65,6 +67,12 @@ public final class EmbeddedBrokerBuilder {
      */
     public EmbeddedBrokerBuilder withoutShutdownHook() {
         closesAtExit = false;
+        return this;
+    }
+
+    /** Gives the broker the schemas of a registry, as the Dev Service does. Without one, the broker knows no schema id. */
+    public EmbeddedBrokerBuilder schemas(RecordSchemas registered) {
+        schemas = registered;
         return this;
     }
 
@@ -182,7 +190,7 @@ public final class EmbeddedBrokerBuilder {
         if (!authenticates && !acls.isEmpty()) {
             throw new EmbeddedBrokerException("ACLs need authentication: declare a user, or call mutualTls", null);
         }
-        BrokerRuntime runtime = BrokerRuntime.start(port, dataDirectory, checked(authenticates), security);
+        BrokerRuntime runtime = BrokerRuntime.start(port, dataDirectory, checked(authenticates), security, schemas);
         EmbeddedBroker broker = new EmbeddedBroker(runtime, List.copyOf(topics), closesAtExit);
         try {
             broker.createDeclared();

@@ -86,6 +86,11 @@ public final class SchemaRegistry implements AutoCloseable {
         return refresher.request();
     }
 
+    /** Like {@link #catchUp}, but the result is also false if the store takes more than 2 s. */
+    public CompletionStage<Boolean> catchUpBriefly() {
+        return refresher.requestForReader();
+    }
+
     /** Runs a query on an image that has all earlier writes. While the store is down, it uses the last known image. */
     public <T> CompletionStage<T> read(Function<RegistryImage, T> query) {
         return refresher.requestForReader().thenApplyAsync(refreshed -> query.apply(image()), readers);

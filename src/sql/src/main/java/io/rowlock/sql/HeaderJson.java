@@ -1,8 +1,11 @@
 package io.rowlock.sql;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 
@@ -22,6 +25,21 @@ final class HeaderJson {
                     value == null
                             ? one.putNull("value")
                             : one.put("base64", Base64.getEncoder().encodeToString(value)));
+        }
+        return all.encode();
+    }
+
+    /** The object that a table stores. It has the last value of each name: text, null, or an object with the Base64 of other bytes. */
+    static String object(List<OutboxRow.Header> headers) {
+        JsonObject all = new JsonObject();
+        for (OutboxRow.Header header : headers) {
+            byte[] value = header.value();
+            String text = value == null ? null : withoutNul(new String(value, UTF_8));
+            all.put(
+                    withoutNul(header.key()),
+                    text == null || Arrays.equals(value, text.getBytes(UTF_8))
+                            ? text
+                            : new JsonObject().put("base64", Base64.getEncoder().encodeToString(value)));
         }
         return all.encode();
     }

@@ -27,7 +27,8 @@ public final class InstallScript {
             "outbox-4",
             "position-2",
             "schedule-1",
-            "sink-1");
+            "sink-1",
+            "table-1");
 
     /** An arbitrary key. Concurrent CREATE statements would fail despite IF NOT EXISTS. */
     private static final long ADVISORY_LOCK = 0x726f776c6f636b26L;

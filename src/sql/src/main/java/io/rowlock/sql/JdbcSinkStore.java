@@ -6,6 +6,7 @@ import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkChanges.Command;
 import io.rowlock.broker.outbox.source.SinkChanges.Parked;
+import io.rowlock.broker.outbox.source.SinkChanges.Row;
 import io.rowlock.broker.outbox.source.SinkRecord;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.security.Principal;
@@ -23,19 +24,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The sinks of a database in PostgreSQL. Each call blocks, and uses the functions of {@code sink-1.sql}. */
+/** The sinks of a database in PostgreSQL. Each call blocks, and uses the functions of {@code sink-1.sql} and {@code table-1.sql}. */
 final class JdbcSinkStore implements SinkStore {
     /** The schema's owner can write any row, so the query has the limits of the functions. */
     private static final String LOAD = """
             SELECT s.id, left(s.topic, 250), left(s.role_name, 1000), s.token, s.topic_id, left(s.problem, 2000),
-                p.partitions, p.epochs, p.offsets, p.ends
-            FROM (SELECT * FROM rowlock.sink WHERE active ORDER BY id LIMIT 100) AS s, LATERAL (
+                p.partitions, p.epochs, p.offsets, p.ends, upper(s.mode),
+                EXISTS (SELECT FROM pg_attribute WHERE attrelid = s.target_table AND attname = 'key' AND atttypid = 'bytea'::regtype)
+            FROM (SELECT * FROM rowlock.sink WHERE active AND mode IN ('intake', 'latest', 'all') ORDER BY id LIMIT 100) AS s, LATERAL (
                 SELECT array_agg(partition) AS partitions, array_agg(leader_epoch) AS epochs, array_agg(next_offset) AS offsets,
                     array_agg(end_offset) AS ends
                 FROM (SELECT * FROM rowlock.sink_position WHERE sink_id = s.id LIMIT 100000) AS limited) AS p""";
 
     private static final String ADVANCE = "rowlock.sink_advance(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String WRITE_INTAKE = "SELECT rowlock.sink_write_intake(" + ADVANCE + ", ?, ?, ?, ?, ?, ?, ?)";
+    private static final String WRITE_TABLE =
+            "SELECT rowlock.sink_write_table(" + ADVANCE + ", ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
 
     private final Connections connections;
     private final @Nullable Principal principal;
@@ -66,6 +70,8 @@ final class JdbcSinkStore implements SinkStore {
         return new Sink(
                 row.getLong(1),
                 row.getString(2),
+                Sink.Mode.valueOf(row.getString(11)),
+                row.getBoolean(12),
                 principal == null ? Principal.user(row.getString(3)) : principal,
                 row.getLong(4),
                 row.getObject(5, UUID.class),
@@ -76,14 +82,16 @@ final class JdbcSinkStore implements SinkStore {
     @Override
     public CompletionStage<OptionalInt> write(Sink sink, long nextToken, SinkChanges changes) {
         List<Object> parameters = advanceParameters(sink, nextToken, changes);
-        List<Command> commands = changes.commands();
-        addRecords(commands.stream().map(Command::record).toList(), HeaderJson::array, parameters);
-        parameters.add(commands.stream().map(Command::id).toArray(String[]::new));
-        parameters.add(commands.stream().map(Command::dueMillis).toArray(Long[]::new));
+        boolean isIntake = sink.mode() == Sink.Mode.INTAKE;
+        if (isIntake) {
+            addCommands(changes.commands(), parameters);
+        } else {
+            addRows(changes, parameters);
+        }
         return connections.call(connection -> connections
                 .query(
                         connection,
-                        WRITE_INTAKE,
+                        isIntake ? WRITE_INTAKE : WRITE_TABLE,
                         row -> row.getObject(1) == null ? OptionalInt.empty() : OptionalInt.of(row.getInt(1)),
                         parameters.toArray())
                 .get(0));
@@ -111,6 +119,24 @@ final class JdbcSinkStore implements SinkStore {
                 parked.stream()
                         .map(each -> HeaderJson.withoutNul(each.message()))
                         .toArray(String[]::new)));
+    }
+
+    private static void addCommands(List<Command> commands, List<Object> parameters) {
+        addRecords(commands.stream().map(Command::record).toList(), HeaderJson::array, parameters);
+        parameters.add(commands.stream().map(Command::id).toArray(String[]::new));
+        parameters.add(commands.stream().map(Command::dueMillis).toArray(Long[]::new));
+    }
+
+    private static void addRows(SinkChanges changes, List<Object> parameters) {
+        List<Row> rows = changes.rows();
+        addRecords(rows.stream().map(Row::record).toList(), HeaderJson::object, parameters);
+        parameters.add(rows.stream().mapToLong(row -> row.record().timestamp()).toArray());
+        parameters.add(rows.stream().map(Row::keyJson).toArray(String[]::new));
+        parameters.add(rows.stream().map(Row::valueJson).toArray(String[]::new));
+        parameters.add(
+                changes.cleared().keySet().stream().mapToInt(Integer::intValue).toArray());
+        parameters.add(
+                changes.cleared().values().stream().mapToLong(Long::longValue).toArray());
     }
 
     private static void addRecords(

@@ -4,6 +4,14 @@ import io.rowlock.broker.api.configs.LogLevels;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.schema.RecordSchemas;
 
-/** The replaceable sources of time, randomness and log levels. */
-public record BrokerPorts(Clock clock, Scheduler scheduler, RandomSource random, LogLevels logLevels) {}
+/** The replaceable sources of time, randomness, log levels and schemas. */
+public record BrokerPorts(
+        Clock clock, Scheduler scheduler, RandomSource random, LogLevels logLevels, RecordSchemas schemas) {
+
+    /** The ports of a broker without a schema registry. */
+    public BrokerPorts(Clock clock, Scheduler scheduler, RandomSource random, LogLevels logLevels) {
+        this(clock, scheduler, random, logLevels, RecordSchemas.NONE);
+    }
+}

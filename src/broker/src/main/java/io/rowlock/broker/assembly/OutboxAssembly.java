@@ -37,7 +37,8 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.isolated(),
                 node.clock(),
                 node.scheduler(),
-                node.random());
+                node.random(),
+                node.ports().schemas());
     }
 
     public OutboxRelay newRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {

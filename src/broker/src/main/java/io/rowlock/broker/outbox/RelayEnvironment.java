@@ -11,6 +11,7 @@ import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.schema.RecordSchemas;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -36,4 +37,5 @@ public record RelayEnvironment(
         BooleanSupplier isolated,
         Clock clock,
         Scheduler scheduler,
-        RandomSource random) {}
+        RandomSource random,
+        RecordSchemas schemas) {}

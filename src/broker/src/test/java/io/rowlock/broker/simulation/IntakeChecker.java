@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.partition.PartitionView;
 import java.util.ArrayList;
@@ -24,7 +25,7 @@ final class IntakeChecker {
 
     IntakeChecker(SimCluster cluster, SimOutbox database) {
         this.cluster = cluster;
-        this.intake = database.sinks.add(cluster.topic.name(), changes -> {
+        this.intake = database.sinks.add(cluster.topic.name(), Sink.Mode.INTAKE, changes -> {
             commands.addAll(changes.commands());
             changes.commands()
                     .forEach(each -> firstOffsets.putIfAbsent(

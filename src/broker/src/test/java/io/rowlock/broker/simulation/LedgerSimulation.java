@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes transfers through 2 chained services. Each must book and emit every transfer once, in order for each payer.
- * Each transfer also schedules a reminder through an intake, which must arrive once.
+ * Each transfer also schedules a reminder through an intake, which must arrive once. A table follows the last topic.
  *
  * <p>The nodes and their relays are product code. The services, their groups and their databases are models, so this simulation tests
  * the documented protocol, and neither the SQL nor the connector. {@code LedgerTest} in the system tests covers those.
@@ -80,6 +81,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         private final TopicShape intakeTopic;
         private final TopicShape reminders;
         private final SimSinks.Entry intake;
+        private final SimTable table;
         private long sent;
 
         History(long seed, ModelBug bug) {
@@ -97,8 +99,11 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
                     new SimLedgerService(cluster, debited, createTopic("credited"), bug));
             intakeTopic = createTopic("reminders.scheduled");
             reminders = createTopic("reminders");
+            table = new SimTable(world, services.get(0).database.outbox, "credited", Sink.Mode.ALL);
             intake = origin.outbox.sinks.add(
-                    intakeTopic.name(), changes -> changes.commands().forEach(this::schedule));
+                    intakeTopic.name(),
+                    Sink.Mode.INTAKE,
+                    changes -> changes.commands().forEach(this::schedule));
         }
 
         private void schedule(SinkChanges.Command command) {
@@ -147,6 +152,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             }
             services.forEach(this::check);
             check("topic " + reminders.name(), values(reminders));
+            check("the materialized table", table.values());
             if (!isIdle()) {
                 throw new AssertionError("the ledger is busy 90 s after the last fault: " + world.outboxes + cluster);
             }
@@ -172,6 +178,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             return origin.isIdle()
                     && services.stream().allMatch(this::isIdle)
                     && isAtEnd(intake, intakeTopic)
+                    && isAtEnd(table.entry, services.get(1).output)
                     && settledLeaders(reminders).size() == reminders.partitions();
         }
 

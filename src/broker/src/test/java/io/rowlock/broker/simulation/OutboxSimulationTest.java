@@ -72,6 +72,7 @@ class OutboxSimulationTest {
             a write keeps the token;         sink.SinkSession; environment.random().nextLong();               sink.token()
             a write keeps the old positions; sink.SinkSession; plan.end();                                    plan.start()
             deleted records go unreported;   sink.SinkPlan;    before.nextOffset() < result.logStartOffset(); false
+            a table keeps truncated records; sink.SinkPlan;    changes.cleared().merge(;                      new TreeMap<Integer, Long>().merge(
             """)
     void findsABugThatIsPlantedInASink(String bug, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change("outbox." + className, from, to), 16);

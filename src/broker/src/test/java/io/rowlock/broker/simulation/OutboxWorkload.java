@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.ParkReason;
+import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.security.Principal;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /**
@@ -68,6 +70,7 @@ final class OutboxWorkload implements Invariant {
     private final List<TreeMap<Long, Long>> seen = new ArrayList<>();
 
     private final IntakeChecker intake;
+    private final List<SimTable> tables;
 
     private long tick;
     private int open;
@@ -81,6 +84,9 @@ final class OutboxWorkload implements Invariant {
         this.deletesRecords = random.chance(400);
         world.outboxes.addAll(List.of(new SimOutbox(world, "shop"), new SimOutbox(world, "warehouse")));
         this.intake = new IntakeChecker(cluster, world.outboxes.get(0));
+        this.tables = Stream.of(Sink.Mode.LATEST, Sink.Mode.ALL)
+                .map(mode -> new SimTable(world, world.outboxes.get(1), cluster.topic.name(), mode))
+                .toList();
         IntStream.range(0, cluster.topic.partitions()).forEach(partition -> seen.add(new TreeMap<>()));
     }
 
@@ -229,7 +235,8 @@ final class OutboxWorkload implements Invariant {
                     return view != null
                             && view.checkLeader(-1) == ErrorCode.NONE
                             && view.highWatermark() == view.endOffset()
-                            && intake.isAtEnd(info.index(), view);
+                            && intake.isAtEnd(info.index(), view)
+                            && tables.stream().allMatch(table -> table.entry.isAtEnd(info.index(), view));
                 });
     }
 
@@ -251,6 +258,25 @@ final class OutboxWorkload implements Invariant {
                 .filter(call -> call.commitTick != Long.MAX_VALUE)
                 .forEach(call -> checkFate(call, delivered.contains(call.tick)));
         topic.partitions().forEach(info -> intake.check(info.index(), seen.get(info.index())));
+        topic.partitions().forEach(this::checkTables);
+    }
+
+    private void checkTables(PartitionInfo info) {
+        int partition = info.index();
+        // An unclean election can bring back records that a client had deleted before a sink could read them.
+        if (deletesRecords && cluster.wasGivenUp(partition)) {
+            return;
+        }
+        long start = Objects.requireNonNull(cluster.view(info.leader(), partition))
+                .openLog()
+                .startOffset();
+        for (SimTable table : tables) {
+            table.check(
+                    partition,
+                    start,
+                    seen.get(partition),
+                    id -> Objects.requireNonNull(calls.get(id)).row.key());
+        }
     }
 
     private void checkLog(int partition, Collection<Long> ids, Set<Long> delivered) {

@@ -56,8 +56,9 @@ final class SimSinks {
     }
 
     /** @param target receives each applied write */
-    Entry add(String topic, Consumer<SinkChanges> target) {
-        Entry entry = new Entry(new Sink(entries.size(), topic, Principal.ANONYMOUS, 0, null, Map.of(), null), target);
+    Entry add(String topic, Sink.Mode mode, Consumer<SinkChanges> target) {
+        Entry entry = new Entry(
+                new Sink(entries.size(), topic, mode, true, Principal.ANONYMOUS, 0, null, Map.of(), null), target);
         entries.add(entry);
         return entry;
     }

@@ -11,6 +11,7 @@ import io.rowlock.bench.link.LinkBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.outbox.ScheduleBenchmark;
+import io.rowlock.bench.outbox.TableBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.scale.CompactionBenchmark;
@@ -52,6 +53,7 @@ public final class Bench {
                 case "queues" -> QueueBenchmark.run(rest);
                 case "schedule" -> ScheduleBenchmark.run(rest);
                 case "security" -> SecurityBenchmark.run(rest);
+                case "table" -> TableBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
                 case "tune" -> Tuning.run(rest);
                 case "--help" -> System.out.print(usage());
@@ -80,6 +82,7 @@ public final class Bench {
                 QueueBenchmark.USAGE,
                 ScheduleBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
+                TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
                 CompactionBenchmark.USAGE);
     }

@@ -37,7 +37,7 @@ final class LedgerReminders {
 
     private final Cluster cluster;
     private final LedgerService service;
-    private final String topic;
+    final String topic;
 
     /** Call it before the first transfer. */
     LedgerReminders(Cluster cluster, LedgerService service) {

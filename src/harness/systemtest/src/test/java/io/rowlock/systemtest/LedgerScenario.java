@@ -48,6 +48,7 @@ final class LedgerScenario {
     void run() {
         String transfers = ledger.start(cluster);
         ledger.services().forEach(service -> reminders.add(new LedgerReminders(cluster, service)));
+        LedgerTables tables = new LedgerTables(cluster, ledger.credit(), reminders.get(0).topic);
         try (TransferSender sender = new TransferSender(cluster, transfers, SEED)) {
             for (LedgerService service : ledger.services()) {
                 makeAZombie(service);
@@ -64,6 +65,7 @@ final class LedgerScenario {
                 }
             } while (System.nanoTime() < end);
             check(sender.finish());
+            tables.check();
         } catch (SQLException | RuntimeException | AssertionError e) {
             throw new AssertionError(
                     "The run with -Drowlock.systemtest.seed=" + SEED + " failed. The logs are in "

@@ -120,6 +120,8 @@ class PgBouncerTest {
                     .untilAsserted(() -> assertThat(Clients.readAll(
                                     broker::bootstrapServers, Clients.partitions("pooled", 1), Map.of()))
                             .hasSize(7));
+            shop.run("SELECT rowlock.materialize('pooled', 'pooled')", "SELECT rowlock.produce('pooled', 'k', '1')");
+            shop.await("SELECT value FROM pooled", "1");
             assertThat(shop.query(session))
                     .filteredOn(line -> !before.contains(line))
                     .isEmpty();

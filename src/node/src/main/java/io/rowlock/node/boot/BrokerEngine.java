@@ -29,6 +29,7 @@ import io.rowlock.node.registry.NodeRegistry;
 import io.rowlock.node.tls.ListenerCertificates;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.objects.ObjectStore;
+import io.rowlock.registry.RegisteredSchemas;
 import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import jakarta.inject.Singleton;
@@ -80,7 +81,8 @@ public class BrokerEngine implements Engine {
                         context.environment().clock(),
                         context.scheduler(),
                         context.environment().random(),
-                        new ProcessLogLevels()),
+                        new ProcessLogLevels(),
+                        new RegisteredSchemas(registry::registry)),
                 new RunningBroker.Dependencies(
                         context.vertx(),
                         context.directory(),

@@ -90,7 +90,8 @@ public final class SchemaMigration {
                                 "position-rules-1",
                                 "position-rules-2",
                                 "schedule-1",
-                                "sink-1")
+                                "sink-1",
+                                "table-1")
                         .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Reads the headers with which a producer schedules or cancels a record. */
-final class IntakeRecords {
+final class IntakeRecords implements RecordMapper {
     private static final String DUE = "rowlock-due";
     private static final String ID = "rowlock-schedule-id";
     private static final String CANCEL = "rowlock-cancel";
@@ -27,16 +27,15 @@ final class IntakeRecords {
 
     private static final Instant DUE_MAX = Instant.parse("9999-12-31T23:59:59.999Z");
 
-    private IntakeRecords() {}
-
-    /** Adds the record's command to the changes, or parks the record. */
-    static void add(SinkRecord record, SinkChanges changes) {
+    @Override
+    public long add(SinkRecord record, SinkChanges changes) {
         try {
             changes.commands().add(command(record));
         } catch (IllegalArgumentException e) {
             changes.parked()
                     .add(SinkChanges.Parked.of(record, SinkChanges.Reason.INVALID, String.valueOf(e.getMessage())));
         }
+        return 0;
     }
 
     private static SinkChanges.Command command(SinkRecord record) {

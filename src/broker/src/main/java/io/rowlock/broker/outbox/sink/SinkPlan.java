@@ -18,13 +18,12 @@ import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the results of one read into records, and into the positions after exactly those records. Not thread-safe. */
+/** Turns the results of one read into changes, and into the positions after exactly those changes. Not thread-safe. */
 final class SinkPlan {
     private static final int RECORDS_MAX = 5_000;
 
@@ -37,9 +36,10 @@ final class SinkPlan {
     private static final long DECOMPRESSED_BYTES_MAX = 64 << 20;
 
     final SinkChanges changes;
-    final List<SinkRecord> records = new ArrayList<>();
 
     private final Map<Integer, Position> start;
+    private final boolean isTable;
+    private int records;
     private long memory;
 
     /** @throws IllegalStateException if the sink cannot read this topic now */
@@ -48,6 +48,7 @@ final class SinkPlan {
             throw new IllegalStateException("A link copies topic " + topic.name() + ": promote it first");
         }
         changes = new SinkChanges(topic.id());
+        isTable = sink.mode() != Sink.Mode.INTAKE;
         if (topic.id().equals(sink.topicId())) {
             start = sink.positions();
             return;
@@ -56,6 +57,11 @@ final class SinkPlan {
         LinkedTopic link = LinkedTopic.of(topic.configs());
         if (link != null && link.sourceTopicId().equals(sink.topicId())) {
             sink.positions().forEach((partition, position) -> moveToCopy(link, partition, position));
+        } else if (isTable && sink.topicId() != null) {
+            // The table may be the only copy of the deleted topic.
+            throw new IllegalStateException(
+                    "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
+                            + " and call rowlock.materialize again");
         }
     }
 
@@ -87,14 +93,18 @@ final class SinkPlan {
     }
 
     private boolean isFull() {
-        return records.size() + changes.parked().size() >= RECORDS_MAX || memory >= MEMORY_MAX;
+        return records >= RECORDS_MAX || changes.parked().size() >= RECORDS_MAX || memory >= MEMORY_MAX;
     }
 
-    void add(int partition, SinkResult result) {
+    void add(int partition, SinkResult result, RecordMapper mapper) {
         if (isFull()) {
             return;
         }
         Position before = start.get(partition);
+        if (before != null && before.nextOffset() < 0) {
+            clear(partition, result.logStartOffset());
+            before = null;
+        }
         if (before != null && result.divergingOffset() >= 0) {
             changes.positions()
                     .put(partition, truncate(partition, before, result.divergingOffset(), result.lastStableOffset()));
@@ -106,7 +116,7 @@ final class SinkPlan {
             changes.parked().add(Parked.at(partition, before.nextOffset(), Reason.RECORDS_DELETED, message));
         }
         Position after = addBatches(
-                partition, Math.max(result.logStartOffset(), before == null ? 0 : before.nextOffset()), result);
+                partition, Math.max(result.logStartOffset(), before == null ? 0 : before.nextOffset()), result, mapper);
         if (before == null || after.nextOffset() != before.nextOffset()) {
             changes.positions().put(partition, after);
         }
@@ -116,14 +126,23 @@ final class SinkPlan {
         String message = "The sink had read up to offset %s, but the partition has lost its records from offset %s on"
                 .formatted(before.nextOffset() - 1, divergingOffset);
         changes.parked().add(Parked.at(partition, divergingOffset, Reason.TRUNCATED, message));
-        return new Position(divergingOffset, -1, endOffset);
+        if (!isTable) {
+            return new Position(divergingOffset, -1, endOffset);
+        }
+        // The lost records may have replaced the values of earlier ones, so the table needs the whole partition again.
+        clear(partition, divergingOffset);
+        return new Position(-1, -1, endOffset);
     }
 
-    private Position addBatches(int partition, long from, SinkResult result) {
+    private void clear(int partition, long from) {
+        changes.cleared().merge(partition, from, Math::min);
+    }
+
+    private Position addBatches(int partition, long from, SinkResult result, RecordMapper mapper) {
         ByteBuf batches = Unpooled.wrappedBuffer(result.batches());
         for (int at = 0; at < batches.writerIndex(); ) {
             RecordBatch batch = new RecordBatch(batches, at);
-            long next = addRecords(partition, from, batch);
+            long next = addRecords(partition, from, batch, mapper);
             if (isFull()) {
                 return new Position(next, batch.partitionLeaderEpoch(), result.lastStableOffset());
             }
@@ -133,7 +152,7 @@ final class SinkPlan {
     }
 
     /** Returns the offset to continue at. A leader accepts most compressed batches unread, so their records may be malformed. */
-    private long addRecords(int partition, long from, RecordBatch batch) {
+    private long addRecords(int partition, long from, RecordBatch batch, RecordMapper mapper) {
         long next = batch.baseOffset();
         try (RecordReader reader = RecordReader.open(batch, DECOMPRESSED_BYTES_MAX)) {
             reader.limitHeaders();
@@ -144,7 +163,7 @@ final class SinkPlan {
                 }
                 next = reader.offset() + 1;
                 if (reader.offset() >= from) {
-                    addRecord(partition, reader);
+                    addRecord(partition, reader, mapper);
                     if (isFull()) {
                         return next;
                     }
@@ -162,7 +181,7 @@ final class SinkPlan {
         changes.parked().add(Parked.at(partition, offset, Reason.UNREADABLE, message));
     }
 
-    private void addRecord(int partition, RecordReader reader) {
+    private void addRecord(int partition, RecordReader reader, RecordMapper mapper) {
         long bytes = length(reader.key()) + length(reader.value());
         for (RecordReader.Header header : reader.headers()) {
             bytes += 2 + length(header.key()) + length(header.value());
@@ -176,8 +195,16 @@ final class SinkPlan {
         List<OutboxRow.Header> headers = reader.headers().stream()
                 .map(header -> new OutboxRow.Header(header.key().toString(UTF_8), copy(header.value())))
                 .toList();
-        records.add(new SinkRecord(
-                partition, reader.offset(), reader.timestamp(), copy(reader.key()), copy(reader.value()), headers));
+        records++;
+        memory += mapper.add(
+                new SinkRecord(
+                        partition,
+                        reader.offset(),
+                        reader.timestamp(),
+                        copy(reader.key()),
+                        copy(reader.value()),
+                        headers),
+                changes);
     }
 
     private static long length(@Nullable ByteBuf bytes) {

@@ -8,10 +8,13 @@ import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkStore;
+import io.rowlock.broker.security.acl.Access;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -129,11 +132,7 @@ final class SinkSession {
             throw new IllegalStateException(
                     "The feature " + Feature.SINKS.featureName() + " is off: upgrade all nodes, then raise it");
         }
-        if (!environment
-                .authorizer()
-                .forConnection(null)
-                .access(sink.principal(), ApiKey.FETCH)
-                .permits(AclOperation.READ, ResourceType.TOPIC, sink.topic())) {
+        if (!access().permits(AclOperation.READ, ResourceType.TOPIC, sink.topic())) {
             throw new IllegalStateException(sink.principal() + " has no READ permission on topic " + sink.topic());
         }
         TopicInfo topic = image.topic(sink.topic());
@@ -143,19 +142,49 @@ final class SinkSession {
         return topic;
     }
 
+    private Access access() {
+        return environment.authorizer().forConnection(null).access(sink.principal(), ApiKey.FETCH);
+    }
+
     private CompletionStage<Turn> copy(TopicInfo topic) {
-        SinkPlan plan = new SinkPlan(sink, topic);
-        return reader.read(topic, plan.start())
+        return reader.read(topic, new SinkPlan(sink, topic).start())
+                .thenComposeAsync(results -> plan(topic, results), thread)
                 .thenComposeAsync(
-                        results -> {
-                            results.forEach(plan::add);
-                            if (plan.changes.positions().isEmpty()) {
-                                return CompletableFuture.completedFuture(Turn.IDLE);
+                        plan -> plan.changes.positions().isEmpty()
+                                ? CompletableFuture.completedFuture(Turn.IDLE)
+                                : write(plan),
+                        thread);
+    }
+
+    private CompletionStage<SinkPlan> plan(TopicInfo topic, Map<Integer, SinkResult> results) {
+        if (sink.mode() == Sink.Mode.INTAKE) {
+            return CompletableFuture.completedFuture(plan(topic, results, new IntakeRecords()));
+        }
+        TableRows rows = new TableRows(sink, environment.schemas(), access());
+        SinkPlan plan = plan(topic, results, rows);
+        if (!rows.lacksSchema()) {
+            return CompletableFuture.completedFuture(plan);
+        }
+        // The producer may have registered its schema on another node a moment ago. Only a refresh shows that it is
+        // missing.
+        return environment
+                .schemas()
+                .refresh()
+                .thenApplyAsync(
+                        refreshed -> {
+                            if (!refreshed) {
+                                throw new IllegalStateException(
+                                        "A record has an unknown schema, and the registry's database is unavailable");
                             }
-                            plan.records.forEach(record -> IntakeRecords.add(record, plan.changes));
-                            return write(plan);
+                            return plan(topic, results, new TableRows(sink, environment.schemas(), access()));
                         },
                         thread);
+    }
+
+    private SinkPlan plan(TopicInfo topic, Map<Integer, SinkResult> results, RecordMapper mapper) {
+        SinkPlan plan = new SinkPlan(sink, topic);
+        results.forEach((partition, result) -> plan.add(partition, result, mapper));
+        return plan;
     }
 
     private CompletionStage<Turn> write(SinkPlan plan) {

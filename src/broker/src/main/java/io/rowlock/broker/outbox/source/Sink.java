@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A topic that the nodes copy into a source, and how far they have come.
  *
+ * @param hasBinaryKeys whether the table takes each key as it is, without decoding it
  * @param principal needs READ on the topic
  * @param token changes with each write
  * @param topicId the topic that the positions refer to, or null before the first write
@@ -17,15 +18,28 @@ import org.jspecify.annotations.Nullable;
 public record Sink(
         long id,
         String topic,
+        Mode mode,
+        boolean hasBinaryKeys,
         Principal principal,
         long token,
         @Nullable UUID topicId,
         Map<Integer, Position> positions,
         @Nullable String problem) {
 
+    /** What becomes of the records. */
+    public enum Mode {
+        /** They schedule and cancel records. */
+        INTAKE,
+        /** A table has a row for each key. */
+        LATEST,
+        /** A table has a row for each record. */
+        ALL
+    }
+
     /**
      * The progress in one partition.
      *
+     * @param nextOffset -1 if the table's rows must be replaced, from the log start offset on
      * @param leaderEpoch that of the record before {@code nextOffset}, or -1
      * @param endOffset the last stable offset at the time of the read
      */
@@ -33,6 +47,6 @@ public record Sink(
 
     /** The same sink with other positions. */
     public Sink at(long newToken, UUID newTopicId, Map<Integer, Position> newPositions) {
-        return new Sink(id, topic, principal, newToken, newTopicId, newPositions, problem);
+        return new Sink(id, topic, mode, hasBinaryKeys, principal, newToken, newTopicId, newPositions, problem);
     }
 }

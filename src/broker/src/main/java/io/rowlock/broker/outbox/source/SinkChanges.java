@@ -12,10 +12,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param topicId if it differs from the stored one, the write deletes all earlier positions
  * @param positions the new ones, by partition index
- * @param commands in the order of each partition
+ * @param commands for an intake, in the order of each partition
+ * @param cleared by partition index, the offset from which a table's rows are deleted first
+ * @param rows for a table, in the order of each partition
  */
 public record SinkChanges(
-        UUID topicId, Map<Integer, Sink.Position> positions, List<Command> commands, List<Parked> parked) {
+        UUID topicId,
+        Map<Integer, Sink.Position> positions,
+        List<Command> commands,
+        Map<Integer, Long> cleared,
+        List<Row> rows,
+        List<Parked> parked) {
 
     /**
      * What a record of an intake requests.
@@ -28,6 +35,12 @@ public record SinkChanges(
             SinkRecord record,
             @Nullable String id,
             @Nullable Long dueMillis) {}
+
+    /** A record for a table. The JSON of its key or value is null unless that has a schema. */
+    public record Row(
+            SinkRecord record,
+            @Nullable String keyJson,
+            @Nullable String valueJson) {}
 
     /** A record that the sink cannot store, or the first of a range that it cannot read. */
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
@@ -45,6 +58,7 @@ public record SinkChanges(
     /** Values of {@code v_sink_parked.reason}. The database adds its own. */
     public enum Reason {
         INVALID,
+        UNDECODABLE,
         TOO_LARGE,
         UNREADABLE,
         RECORDS_DELETED,
@@ -52,6 +66,6 @@ public record SinkChanges(
     }
 
     public SinkChanges(UUID topicId) {
-        this(topicId, new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+        this(topicId, new TreeMap<>(), new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
     }
 }

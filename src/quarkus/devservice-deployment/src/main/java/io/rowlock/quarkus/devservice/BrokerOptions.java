@@ -55,11 +55,11 @@ record BrokerOptions(int port, int registryPort, @Nullable Path dataDirectory, M
             builder.dataDirectory(dataDirectory);
         }
         topics.forEach(builder::topic);
-        EmbeddedBroker broker = builder.start();
+        RegistryServer registry = new RegistryServer(registryPort, dataDirectory);
         try {
-            return new RunningServers(broker, new RegistryServer(registryPort, dataDirectory));
+            return new RunningServers(builder.schemas(registry.schemas()).start(), registry);
         } catch (RuntimeException e) {
-            try (broker) {
+            try (registry) {
                 throw e;
             }
         }

@@ -4,6 +4,8 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
+import io.rowlock.ports.schema.RecordSchemas;
+import io.rowlock.registry.RegisteredSchemas;
 import io.rowlock.registry.SchemaRegistry;
 import io.rowlock.registry.rest.RestApi;
 import io.rowlock.registry.rest.RestResponse;
@@ -31,7 +33,7 @@ import java.util.regex.Pattern;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The Dev Service's schema registry, on an event loop of its own. The registry itself starts at the first request. Thread-safe. */
+/** The Dev Service's schema registry, on an event loop of its own. The registry itself starts at its first use. Thread-safe. */
 final class RegistryServer implements Closeable {
 
     private static final Logger LOG = Logger.getLogger(RegistryServer.class);
@@ -49,6 +51,7 @@ final class RegistryServer implements Closeable {
 
     // Guarded by this.
     private @Nullable Router routes;
+    private @Nullable SchemaRegistry registry;
     private boolean closed;
     private Runnable stopRegistry = () -> {};
 
@@ -119,27 +122,46 @@ final class RegistryServer implements Closeable {
                 .end(RestResponse.errorBody(status, message).encode());
     }
 
+    /** The schemas for the broker. */
+    RecordSchemas schemas() {
+        return new RegisteredSchemas(() -> {
+            try {
+                return registry();
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot read the stored schemas: " + e.getMessage(), e);
+            }
+        });
+    }
+
     private synchronized Router routes() throws IOException {
+        SchemaRegistry started = registry();
+        if (routes == null) {
+            routes = new RestApi(started)
+                    .createRouter(vertx, context -> RegistryAccess.UNRESTRICTED, RoutingContext::end);
+        }
+        return routes;
+    }
+
+    private synchronized SchemaRegistry registry() throws IOException {
         if (closed) {
             throw new IOException("the registry is closed");
         }
-        if (routes == null) {
+        if (registry == null) {
             Clock clock = new SystemClock();
             LocalRegistryStore store = new LocalRegistryStore(
                     dataDirectory == null ? null : RegistryFile.in(new RealDisk(), dataDirectory));
             RegistryReplica replica = new RegistryReplica(store, clock, RegistryImage.EMPTY, image -> {});
             replica.refresh();
             SystemScheduler scheduler = new SystemScheduler("rowlock-registry-timer", RegistryServer::logFailure);
-            SchemaRegistry registry = new SchemaRegistry(replica, clock, scheduler);
+            SchemaRegistry started = new SchemaRegistry(replica, clock, scheduler);
             stopRegistry = () -> {
                 store.close();
-                registry.close();
+                started.close();
                 scheduler.close();
             };
-            routes = new RestApi(registry)
-                    .createRouter(vertx, context -> RegistryAccess.UNRESTRICTED, RoutingContext::end);
+            registry = started;
         }
-        return routes;
+        return registry;
     }
 
     /** Waits for the write in progress, so that none writes to the data directory afterwards. */

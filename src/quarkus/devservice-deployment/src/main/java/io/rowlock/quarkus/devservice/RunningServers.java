@@ -8,8 +8,8 @@ record RunningServers(EmbeddedBroker broker, RegistryServer registry) implements
 
     @Override
     public void close() {
-        try (broker) {
-            registry.close();
+        try (registry) {
+            broker.close();
         }
     }
 }
