@@ -9,6 +9,7 @@ import io.rowlock.registry.rules.RegistryException;
 import io.rowlock.registry.rules.RegistryQueries;
 import io.rowlock.registry.rules.SchemaParser;
 import io.rowlock.registry.store.RegistryImage;
+import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.schema.UndecodableRecordException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -57,6 +58,27 @@ public final class RegisteredSchemas implements RecordSchemas {
                 }
             };
             return ids.stream().anyMatch(new RegistryQueries(image, access)::mayReadSchema);
+        }
+
+        @Override
+        public boolean isVersionOf(String subject) {
+            return ids.stream().anyMatch(id -> image.uses(id, subject).anyMatch(VersionEntry::isLive));
+        }
+
+        @Override
+        public boolean isVersionOfAny(Predicate<String> subjects) {
+            return ids.stream()
+                    .flatMap(id -> image.uses(id).stream())
+                    .anyMatch(version -> version.isLive() && subjects.test(version.subject()));
+        }
+
+        @Override
+        public void validate(ByteBuffer payload) throws InvalidPayloadException {
+            try {
+                parser.parse(image, ids.get(0)).validate(payload);
+            } catch (UndecodableRecordException | RegistryException e) {
+                throw new InvalidPayloadException(String.valueOf(e.getMessage()), e);
+            }
         }
 
         @Override

@@ -70,6 +70,14 @@ public interface ParsedSchema {
     String toJson(ByteBuffer payload);
 
     /**
+     * Checks that a key or value matches this schema. The buffer's position does not change.
+     *
+     * @param payload the bytes after the schema id
+     * @throws UndecodableRecordException with the field at fault, if it does not match or exceeds a limit
+     */
+    void validate(ByteBuffer payload);
+
+    /**
      * Encodes JSON of the form that {@link #toJson} returns. A Protobuf record gets the file's first message type.
      *
      * @return the bytes after the schema id. For Protobuf, they begin with the message indexes

@@ -7,6 +7,7 @@ import io.rowlock.broker.outbox.leader.OutboxAppendService;
 import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** The outbox relays, and the peer APIs with which they append and their sinks read. */
@@ -28,7 +29,7 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.id(),
                 node::image,
                 node.metadata().hints(),
-                node::catchUp,
+                () -> catchUp(node),
                 node.partitionServices()::settingsOf,
                 node.authorizer(),
                 node.quotas(),
@@ -39,6 +40,17 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.scheduler(),
                 node.random(),
                 node.ports().schemas());
+    }
+
+    /** A row is parked only if it is invalid with the latest metadata and the latest schemas. */
+    private static CompletionStage<Void> catchUp(BrokerContext node) {
+        return node.catchUp()
+                .thenCompose(any -> node.ports().schemas().refresh())
+                .thenAccept(refreshed -> {
+                    if (!refreshed) {
+                        throw new IllegalStateException("the schema registry's database is unavailable");
+                    }
+                });
     }
 
     public OutboxRelay newRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {

@@ -6,12 +6,14 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TieringSettings;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.partition.TopicSchemaCheck;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.retention.RetentionConfig;
+import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.protocol.record.RecordBatchValidator;
 import io.rowlock.protocol.record.RecordContentValidator;
 import io.rowlock.protocol.record.TimestampBounds;
@@ -23,9 +25,11 @@ final class PartitionConfigMapper {
 
     private final Supplier<BrokerSettings> broker;
     private final Durability durability;
+    private final RecordSchemas schemas;
 
     /** @param broker supplies the effective broker settings */
-    PartitionConfigMapper(Supplier<BrokerSettings> broker, Durability durability) {
+    PartitionConfigMapper(Supplier<BrokerSettings> broker, Durability durability, RecordSchemas schemas) {
+        this.schemas = schemas;
         this.broker = broker;
         this.durability = durability;
     }
@@ -41,7 +45,8 @@ final class PartitionConfigMapper {
                                 settings.messageTimestampBeforeMaxMs(),
                                 settings.messageTimestampAfterMaxMs()),
                         settings.cleanupCompact(),
-                        settings.compression()),
+                        settings.compression(),
+                        TopicSchemaCheck.of(topic.name(), settings.keySchemas(), settings.valueSchemas(), schemas)),
                 settings.minInsyncReplicas(),
                 FlushPolicy.of(durability, settings.flushMessages(), settings.flushMs()),
                 logConfig(settings, LinkedTopic.isLinked(topic.configs())),

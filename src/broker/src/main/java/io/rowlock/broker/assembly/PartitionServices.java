@@ -93,7 +93,7 @@ public final class PartitionServices {
                 .toList();
         this.diskReserve = new DiskReserve(
                 directory.disk(), directory.root(), config.diskReserveBytes(), clock, scheduler, threads.diskMonitor());
-        this.configMapper = new PartitionConfigMapper(liveSettings, config.durability());
+        this.configMapper = new PartitionConfigMapper(liveSettings, config.durability(), ports.schemas());
         this.files = new SegmentFileDeleter(scheduler, threads.disk());
         this.logStarts = new LogStartOffsetManager(logs, threads.disk(), files);
         this.leaseWatch = new LeaseMonitor(lease.leaseHeld(), lease.brokerEpoch(), this::leaseRestored, scheduler);

@@ -44,7 +44,7 @@ public final class RecordAssembly implements FeatureAssembly {
         ReplicaManager partitions = node.partitions();
         BrokerSettings settings = node.staticSettings();
         BatchValidationPool validationPool =
-                new BatchValidationPool(node.threads().validators(), node.clock());
+                new BatchValidationPool(node.threads().validators(), node.clock(), node.scheduler());
         LeaderHints hints = new LeaderHints(image);
         ReplicationCheck followers = new ReplicationCheck(image);
         ProduceHandler produce = new ProduceHandler(

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * The broker's services that all relays of a node use. All are thread-safe.
  *
- * @param refresh completes when the image has every change that was committed before the call
+ * @param refresh completes when the image and the schemas have every change that was committed before the call
  * @param settings resolves a topic's settings
  * @param isolated whether other nodes may have fenced this one
  */

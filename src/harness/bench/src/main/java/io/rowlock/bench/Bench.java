@@ -18,6 +18,7 @@ import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
+import io.rowlock.bench.schema.ValidationBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
 import io.rowlock.bench.transaction.TransactionBenchmark;
 import java.io.IOException;
@@ -56,6 +57,7 @@ public final class Bench {
                 case "table" -> TableBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
                 case "tune" -> Tuning.run(rest);
+                case "validation" -> ValidationBenchmark.run(rest);
                 case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
             }
@@ -84,6 +86,7 @@ public final class Bench {
                 SecurityBenchmark.USAGE,
                 TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
+                ValidationBenchmark.USAGE,
                 CompactionBenchmark.USAGE);
     }
 }

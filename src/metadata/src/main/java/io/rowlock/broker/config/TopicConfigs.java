@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Every topic setting of Kafka 4.4. */
+/** Every topic setting of Kafka 4.4, and the {@link SchemaConfigs}. */
 public final class TopicConfigs {
 
     /** Begins the names under which a link stores its state among a topic's configs. They are not settings. */
@@ -259,7 +259,7 @@ public final class TopicConfigs {
             DEAD_LETTER_GROUP_ENABLE);
 
     private static final Map<String, Setting> ALL =
-            byName(Stream.of(STORED, TieringConfigs.ALL, InactiveTopicConfigs.ALL)
+            byName(Stream.of(STORED, TieringConfigs.ALL, SchemaConfigs.ALL, InactiveTopicConfigs.ALL)
                     .flatMap(List::stream)
                     .toList());
 

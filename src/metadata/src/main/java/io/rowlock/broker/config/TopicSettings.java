@@ -38,10 +38,14 @@ public final class TopicSettings {
     private final long fileDeleteDelayMs;
     private final boolean acceptsDeadLetters;
     private final TieringSettings tiering;
+    private final SchemaRule keySchemas;
+    private final SchemaRule valueSchemas;
 
     /** From canonical values. */
     TopicSettings(Function<Setting, String> values) {
         tiering = TieringSettings.of(values);
+        keySchemas = SchemaConfigs.keyRule(values);
+        valueSchemas = SchemaConfigs.valueRule(values);
         segmentBytes = Integer.parseInt(values.apply(TopicConfigs.SEGMENT_BYTES));
         segmentMs = Long.parseLong(values.apply(TopicConfigs.SEGMENT_MS));
         segmentJitterMs = Long.parseLong(values.apply(TopicConfigs.SEGMENT_JITTER_MS));
@@ -112,6 +116,7 @@ public final class TopicSettings {
     public static List<SettingValue> describe(Map<String, String> own, BrokerSettings broker) {
         Map<String, String> accepted = accepted(own);
         return TopicConfigs.all().stream()
+                .filter(setting -> accepted.containsKey(setting.name()) || !SchemaConfigs.contains(setting.name()))
                 .map(setting -> describe(setting, accepted, broker))
                 .toList();
     }
@@ -138,6 +143,14 @@ public final class TopicSettings {
 
     public TieringSettings tiering() {
         return tiering;
+    }
+
+    public SchemaRule keySchemas() {
+        return keySchemas;
+    }
+
+    public SchemaRule valueSchemas() {
+        return valueSchemas;
     }
 
     public int segmentBytes() {

@@ -62,7 +62,7 @@ class KafkaSettingsTest {
 
     @Test
     void knowsNoSettingThatKafkaHasNotButItsOwn() throws IOException {
-        assertThat(TopicConfigs.all().stream().map(Setting::name))
+        assertThat(TopicConfigs.all().stream().map(Setting::name).filter(name -> !SchemaConfigs.contains(name)))
                 .isSubsetOf(lines("kafka-topic-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());

@@ -27,6 +27,15 @@ public interface RecordSchemas {
         /** Whether a client could fetch it, if it may read these subjects. */
         boolean isReadable(Predicate<String> readableSubjects);
 
+        /** Whether it is a version of this subject that is not deleted. It is fast enough for an event loop. */
+        boolean isVersionOf(String subject);
+
+        /** Whether it is such a version of any of these subjects. */
+        boolean isVersionOfAny(Predicate<String> subjects);
+
+        /** Checks the bytes after the schema id. The exception names the field at fault. Keep it off event loops. */
+        void validate(ByteBuffer payload) throws InvalidPayloadException;
+
         /** Decodes the bytes after the schema id. It uses CPU time, so keep it off event loops. */
         String toJson(ByteBuffer payload) throws InvalidPayloadException;
     }

@@ -25,8 +25,14 @@ public sealed interface BatchValidation {
      * @param error the error code for the producer
      * @param message the human-readable reason
      * @param recordErrors a bounded list of the invalid records (KIP-467)
+     * @param lacksSchema whether a schema that another node has just registered could make the batch valid
      */
-    record Invalid(ErrorCode error, String message, List<RecordError> recordErrors) implements BatchValidation {
+    record Invalid(ErrorCode error, String message, List<RecordError> recordErrors, boolean lacksSchema)
+            implements BatchValidation {
+        public Invalid(ErrorCode error, String message, List<RecordError> recordErrors) {
+            this(error, message, recordErrors, false);
+        }
+
         public Invalid(ErrorCode error, String message) {
             this(error, message, List.of());
         }

@@ -20,12 +20,20 @@ import org.jspecify.annotations.Nullable;
  * @param maxBatchBytes the topic's {@code max.message.bytes}, which also applies to a rewritten batch
  * @param keyRequired whether every record needs a key, as in a compacted topic
  * @param compression the topic's {@code compression.type}, or null to retain the producer's codec
+ * @param schemas null unless the topic validates schemas
  */
 public record RecordContentValidator(
         int maxBatchBytes,
         TimestampBounds timestamps,
         boolean keyRequired,
-        @Nullable Compression compression) {
+        @Nullable Compression compression,
+        @Nullable SchemaCheck schemas) {
+
+    /** The rules of a topic that validates no schemas. */
+    public RecordContentValidator(
+            int maxBatchBytes, TimestampBounds timestamps, boolean keyRequired, @Nullable Compression compression) {
+        this(maxBatchBytes, timestamps, keyRequired, compression, null);
+    }
 
     /** The maximum number of invalid records to report. */
     private static final int MAX_RECORD_ERRORS = 100;
@@ -47,15 +55,16 @@ public record RecordContentValidator(
         }
         return batch.compressionType() == CompressionType.NONE
                 ? acceptUncompressed(batch, nowMillis)
-                : !decompressAll && !keyRequired && timestamps.trustHeader(batch, nowMillis);
+                : !decompressAll && !keyRequired && schemas == null && timestamps.trustHeader(batch, nowMillis);
     }
 
     private boolean acceptUncompressed(RecordBatch batch, long nowMillis) {
         UncompressedRecords records = new UncompressedRecords(batch);
+        LeadingSchemaIds ids = schemas == null ? null : new LeadingSchemaIds(schemas);
         long baseTimestamp = batch.baseTimestamp();
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
         for (int left = batch.count(); left > 0; left--) {
-            if (!records.next() || (keyRequired && !records.hasKey())) {
+            if (!records.next() || (keyRequired && !records.hasKey()) || (ids != null && !ids.accept(records))) {
                 return false;
             }
             long timestamp = baseTimestamp + records.timestampDelta();
@@ -86,6 +95,10 @@ public record RecordContentValidator(
         }
         Compression other = compression != null && own != compression.type() ? compression : null;
         try {
+            Invalid mismatch = schemas == null ? null : schemas.check(batch, maxPlainBytes);
+            if (mismatch != null) {
+                return mismatch;
+            }
             Findings findings = new Findings(batch, nowMillis);
             BatchValidation result =
                     other == null ? validateInPlace(findings, maxPlainBytes) : rewrite(findings, other, maxPlainBytes);

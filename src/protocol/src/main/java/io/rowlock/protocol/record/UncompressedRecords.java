@@ -8,6 +8,12 @@ import java.nio.ByteBuffer;
  */
 final class UncompressedRecords {
 
+    /** The schema id of a null key or value. */
+    static final long NULL = Long.MIN_VALUE;
+
+    private static final int SCHEMA_ID_BYTES = 5;
+    private static final short TWO_UNDERSCORES = 0x5f5f;
+
     private final ByteBuffer bytes;
     private final int end;
     private int position;
@@ -15,7 +21,11 @@ final class UncompressedRecords {
     private int index;
     private boolean irregular;
     private long timestampDelta;
-    private boolean hasKey;
+    private int keyLength;
+    private int keyEnd;
+    private int valueLength;
+    private int valueEnd;
+    private int headers;
 
     UncompressedRecords(RecordBatch batch) {
         end = batch.sizeInBytes() - RecordBatch.HEADER_BYTES;
@@ -35,12 +45,14 @@ final class UncompressedRecords {
         position++; // The attributes are unused.
         timestampDelta = readLong();
         irregular |= readInt() != index++;
-        hasKey = skipBytes();
-        skipBytes();
-        int headers = readInt();
+        keyLength = skipBytes();
+        keyEnd = position;
+        valueLength = skipBytes();
+        valueEnd = position;
+        headers = readInt();
         irregular |= headers < 0;
         for (int i = 0; i < headers && !irregular; i++) {
-            boolean named = skipBytes();
+            boolean named = skipBytes() >= 0;
             skipBytes();
             irregular |= !named;
         }
@@ -56,18 +68,51 @@ final class UncompressedRecords {
     }
 
     boolean hasKey() {
-        return hasKey;
+        return keyLength >= 0;
     }
 
-    /** Skips a length and that many bytes. False for null. */
-    private boolean skipBytes() {
+    /** The id after the key's leading zero byte. It is negative if there is none, and {@link #NULL} for a null key. */
+    long keySchemaId() {
+        return schemaId(keyEnd - keyLength, keyLength);
+    }
+
+    /** The same for the value. */
+    long valueSchemaId() {
+        return schemaId(valueEnd - valueLength, valueLength);
+    }
+
+    private long schemaId(int start, int length) {
+        if (length < 0) {
+            return NULL;
+        }
+        return length >= SCHEMA_ID_BYTES && bytes.get(start) == 0 ? bytes.getInt(start + 1) : -1;
+    }
+
+    /** Whether a header's name starts like those that carry a schema id. The record must be regular. */
+    boolean mayHaveSchemaHeader() {
+        if (headers == 0) {
+            return false;
+        }
+        boolean found = false;
+        position = valueEnd;
+        readInt();
+        for (int i = 0; i < headers; i++) {
+            int length = skipBytes();
+            found |= length >= Short.BYTES && bytes.getShort(position - length) == TWO_UNDERSCORES;
+            skipBytes();
+        }
+        return found;
+    }
+
+    /** Skips a length and that many bytes. Returns the length, which is -1 for null. */
+    private int skipBytes() {
         int length = readInt();
         if (length < -1 || length > recordEnd - position) {
             irregular = true;
         } else if (length > 0) {
             position += length;
         }
-        return length >= 0;
+        return length;
     }
 
     private int readInt() {

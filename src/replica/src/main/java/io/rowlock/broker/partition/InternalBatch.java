@@ -40,7 +40,8 @@ public record InternalBatch(byte[] bytes, @Nullable Invalid invalid) {
         return validate(
                 batch,
                 settings,
-                new RecordContentValidator(rules.maxBatchBytes(), rules.timestamps(), rules.keyRequired(), null),
+                new RecordContentValidator(
+                        rules.maxBatchBytes(), rules.timestamps(), rules.keyRequired(), null, rules.schemas()),
                 nowMillis);
     }
 

@@ -1,15 +1,19 @@
 package io.rowlock.schema.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.schema.InvalidSchemaException;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.Schemas;
+import io.rowlock.schema.UndecodableRecordException;
 import io.rowlock.schema.UnencodableRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -90,6 +94,41 @@ public abstract class AbstractSchema implements ParsedSchema {
         byte[] bytes = new byte[payload.remaining()];
         payload.duplicate().get(bytes);
         return JsonOutput.write(type, bytes.length, json -> decode(bytes, json));
+    }
+
+    @Override
+    public final void validate(ByteBuffer payload) {
+        byte[] bytes = new byte[payload.remaining()];
+        payload.duplicate().get(bytes);
+        try {
+            check(bytes, new Budget());
+        } catch (Mismatch | InvalidSchemaException e) {
+            throw new UndecodableRecordException(Limits.abbreviate(String.valueOf(e.getMessage())), e);
+        } catch (Budget.Exhausted | StackOverflowError e) {
+            throw new UndecodableRecordException(
+                    "checking it takes more than %s steps or %s levels"
+                            .formatted(Limits.CHECK_STEPS, Limits.CHECK_DEPTH),
+                    e);
+        }
+    }
+
+    /**
+     * A binary payload matches its schema if it can be decoded.
+     *
+     * @throws Mismatch if it does not
+     */
+    protected void check(byte[] payload, Budget budget) {
+        JsonOutput.check(payload.length, json -> decode(payload, json));
+    }
+
+    /** @throws Mismatch unless the bytes are one JSON value in UTF-8 */
+    protected static JsonNode readJson(byte[] payload) {
+        try {
+            return JsonInput.read(
+                    UTF_8.newDecoder().decode(ByteBuffer.wrap(payload)).toString());
+        } catch (CharacterCodingException e) {
+            throw FieldPath.ROOT.mismatch("the text is not UTF-8");
+        }
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class JsonSchema extends AbstractSchema {
         this.document = document;
     }
 
-    /** Checks the keywords of a parsed JSON schema. Only comparing and encoding depend on them. */
+    /** Checks the keywords of a parsed JSON schema. Only comparing, validating and encoding depend on them. */
     public static void validate(ParsedSchema schema) {
         ((JsonSchema) schema).graph();
     }
@@ -91,6 +91,11 @@ public final class JsonSchema extends AbstractSchema {
                 throw new IOException("More text follows its first value.");
             }
         }
+    }
+
+    @Override
+    protected void check(byte[] payload, Budget budget) {
+        Validator.validate(graph(), readJson(payload), budget);
     }
 
     @Override

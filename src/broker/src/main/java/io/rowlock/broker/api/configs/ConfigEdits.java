@@ -13,6 +13,7 @@ import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingType;
 import io.rowlock.broker.config.TieringRules;
@@ -60,6 +61,7 @@ final class ConfigEdits {
                 }
                 BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
                 TopicSettings.checkConsistency(next, broker);
+                SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
                 TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
                 return new Replace(LinkedTopic.withSettings(
                         current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));

@@ -2,11 +2,15 @@ package io.rowlock.broker.api.produce;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.BatchValidation;
 import io.rowlock.protocol.record.BatchValidation.Invalid;
 import io.rowlock.protocol.record.BatchValidation.Rewritten;
 import io.rowlock.protocol.record.RecordContentValidator;
+import io.rowlock.protocol.record.SchemaCheck;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -25,6 +29,9 @@ public final class BatchValidationPool {
 
     private static final long REWRITTEN_BYTES_MAX = 64L << 20;
 
+    /** How long a batch with an unknown schema waits for the registry before it is rejected. */
+    private static final Duration SCHEMA_WAIT = Duration.ofMillis(500);
+
     /** A queued batch. */
     private record Work(RecordContentValidator rules, ByteBuf records, Consumer<Validated> done) {
         /** The maximum memory that it may need. */
@@ -42,11 +49,13 @@ public final class BatchValidationPool {
 
     private final Executor workers;
     private final Clock clock;
+    private final Scheduler scheduler;
     private final ArrayDeque<Work> queue = new ArrayDeque<>();
     private long reservedBytes;
 
     /** @param workers a bounded number of threads */
-    public BatchValidationPool(Executor workers, Clock clock) {
+    public BatchValidationPool(Executor workers, Clock clock, Scheduler scheduler) {
+        this.scheduler = scheduler;
         this.workers = workers;
         this.clock = clock;
     }
@@ -58,10 +67,30 @@ public final class BatchValidationPool {
      * @param done called once, on a worker's thread
      */
     void validate(RecordContentValidator rules, ByteBuf records, Consumer<Validated> done) {
-        synchronized (this) {
-            queue.add(new Work(rules, records, done));
-            startReady();
-        }
+        SchemaCheck schemas = rules.schemas();
+        enqueue(new Work(
+                rules,
+                records,
+                schemas == null
+                        ? done
+                        : first -> {
+                            if (first.result() instanceof Invalid invalid && invalid.lacksSchema()) {
+                                // A producer registers its schema on one node, and at once sends a record to another.
+                                // That node may not have loaded the schema yet.
+                                Stages.atMost(
+                                                Stages.call(schemas::refresh).toCompletableFuture(),
+                                                SCHEMA_WAIT,
+                                                scheduler)
+                                        .thenRun(() -> enqueue(new Work(rules, records, done)));
+                            } else {
+                                done.accept(first);
+                            }
+                        }));
+    }
+
+    private synchronized void enqueue(Work work) {
+        queue.add(work);
+        startReady();
     }
 
     /** Releases the memory of a rewritten batch that was appended or dropped. Any thread. */

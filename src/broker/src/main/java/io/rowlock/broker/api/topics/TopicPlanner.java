@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.broker.config.TopicSettings;
@@ -90,6 +91,8 @@ final class TopicPlanner {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
             TopicSettings.checkConsistency(configs, settings);
+            SchemaConfigs.checkAvailable(
+                    Map.of(), configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.SCHEMA_VALIDATION));
             TieringRules.check(
                     Map.of(),
                     configs,

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.config.TopicConfigs;
@@ -66,7 +67,9 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
                         try {
                             all.put(
                                     result.resourceName(),
-                                    of(result, defaults, local).tieredIfPossible(local, features));
+                                    of(result, defaults, local)
+                                            .validatedIfPossible(features)
+                                            .tieredIfPossible(local, features));
                         } catch (InvalidSettingException | LinkException e) {
                             findings.accept(Findings.blocking(
                                     Findings.topic(result.resourceName()), LinkException.describe(e)));
@@ -122,6 +125,19 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         } catch (InvalidSettingException e) {
             omitted.add(name + " is not copied: " + e.getMessage());
         }
+    }
+
+    /** Removes the settings for schema validation unless all nodes know them. */
+    private CopiedSettings validatedIfPossible(FeatureLevels features) {
+        if (!features.isEnabled(Feature.SCHEMA_VALIDATION)) {
+            for (String name :
+                    values.keySet().stream().filter(SchemaConfigs::contains).toList()) {
+                values.remove(name);
+                omitted.add(name + " is not copied, because the feature " + Feature.SCHEMA_VALIDATION.featureName()
+                        + " is off");
+            }
+        }
+        return this;
     }
 
     /** Returns these settings without {@code remote.storage.enable} if this cluster cannot tier the topic. */

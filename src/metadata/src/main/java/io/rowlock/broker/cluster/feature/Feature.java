@@ -33,7 +33,9 @@ public enum Feature {
     /** Level 1 allows uploads to a bucket, and tiered topics. Release 80f7a89e would report its local start as the log start. */
     OBJECT_STORAGE("rowlock.object.storage.version", 1),
     /** Level 1 allows sinks, which read topics with the peer API SinkRead. */
-    SINKS("rowlock.sink.version", 1);
+    SINKS("rowlock.sink.version", 1),
+    /** Level 1 allows the topic settings for schema validation. Release 80f7a89e stops serving a topic that has one. */
+    SCHEMA_VALIDATION("rowlock.schema.validation.version", 1);
 
     private final String featureName;
     private final int maxLevel;

@@ -18,12 +18,14 @@ import org.junit.jupiter.api.io.TempDir;
 class SchemasTest {
 
     @Test
-    void aTableHasTheDecodedRecord(@TempDir Path data) throws Exception {
+    void theBrokerDecodesAndValidatesRecords(@TempDir Path data) throws Exception {
         try (EmbeddedPostgres postgres = EmbeddedPostgres.launch(data);
                 RunningServers servers = new BrokerOptions(0, 0, null, Map.of("counts", 1)).start()) {
             postgres.awaitReady(Wait.TIMEOUT);
             assertThat(RegistryServerTest.register(servers.registry().port(), "counts-value", "int"))
                     .contains("{\"id\":1,");
+            servers.broker().createTopic("strict", 1, Map.of("value.schema.validation", "payload"));
+            RegistryServerTest.register(servers.registry().port(), "strict-value", "int");
             try (Connection connection = new SourceSettings(
                                     "dev", postgres.jdbcUrl(), postgres.username(), postgres.password(), null)
                             .connect();
@@ -31,11 +33,13 @@ class SchemasTest {
                 InstallScript.install(connection);
                 statement.execute("""
                         SELECT rowlock.materialize('counts', 'counts');
+                        SELECT rowlock.produce('strict', 'k', decode(v, 'hex')) FROM unnest('{000000000154,0000000001}'::text[]) AS v;
                         SELECT rowlock.schedule('a', now(), 'counts', 'k', decode('000000000154', 'hex'))""");
                 servers.broker().attachOutbox("dev", postgres.jdbcUrl(), postgres.username(), postgres.password());
 
-                Wait.until("the table has the value", () -> {
-                    try (ResultSet rows = statement.executeQuery("SELECT FROM counts WHERE value = '42'")) {
+                Wait.until("the table has the value, and the invalid row is parked", () -> {
+                    try (ResultSet rows = statement.executeQuery(
+                            "SELECT FROM counts, rowlock.v_outbox_parked AS p WHERE counts.value = '42' AND message LIKE '%not match schema 1%'")) {
                         return rows.next();
                     }
                 });

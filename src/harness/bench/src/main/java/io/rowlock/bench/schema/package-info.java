@@ -1,0 +1,5 @@
+/** The benchmark of schema validation. */
+@NullMarked
+package io.rowlock.bench.schema;
+
+import org.jspecify.annotations.NullMarked;
