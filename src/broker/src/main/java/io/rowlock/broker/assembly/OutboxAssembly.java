@@ -4,11 +4,13 @@ import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.leader.OutboxAppendService;
+import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** The outbox relays, and the peer API with which they append. */
+/** The outbox relays, and the peer APIs with which they append and their sinks read. */
 public final class OutboxAssembly implements FeatureAssembly {
 
     private final RelayEnvironment environment;
@@ -19,11 +21,15 @@ public final class OutboxAssembly implements FeatureAssembly {
                         ApiKey.OUTBOX_APPEND,
                         new OutboxAppendService(
                                 node.partitions(), node.threads().readers(), node.clock(), node.scheduler()));
+        node.peers()
+                .serve(
+                        ApiKey.SINK_READ,
+                        new SinkReadService(node.partitions(), node.threads().readers()));
         this.environment = new RelayEnvironment(
                 node.id(),
                 node::image,
                 node.metadata().hints(),
-                node::catchUp,
+                () -> catchUp(node),
                 node.partitionServices()::settingsOf,
                 node.authorizer(),
                 node.quotas(),
@@ -32,10 +38,22 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.isolated(),
                 node.clock(),
                 node.scheduler(),
-                node.random());
+                node.random(),
+                node.ports().schemas());
     }
 
-    public OutboxRelay newRelay(String name, OutboxSource source, Executor thread) {
-        return new OutboxRelay(name, source, environment, thread);
+    /** A row is parked only if it is invalid with the latest metadata and the latest schemas. */
+    private static CompletionStage<Void> catchUp(BrokerContext node) {
+        return node.catchUp()
+                .thenCompose(any -> node.ports().schemas().refresh())
+                .thenAccept(refreshed -> {
+                    if (!refreshed) {
+                        throw new IllegalStateException("the schema registry's database is unavailable");
+                    }
+                });
+    }
+
+    public OutboxRelay newRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
+        return new OutboxRelay(name, source, environment, thread, sinkThread);
     }
 }

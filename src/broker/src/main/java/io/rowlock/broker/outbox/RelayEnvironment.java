@@ -11,6 +11,7 @@ import io.rowlock.broker.security.quota.QuotaManager;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.schema.RecordSchemas;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -19,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * The broker's services that all relays of a node use. All are thread-safe.
  *
- * @param refresh completes when the image has every change that was committed before the call
+ * @param refresh completes when the image and the schemas have every change that was committed before the call
  * @param settings resolves a topic's settings
  * @param isolated whether other nodes may have fenced this one
  */
@@ -36,4 +37,5 @@ public record RelayEnvironment(
         BooleanSupplier isolated,
         Clock clock,
         Scheduler scheduler,
-        RandomSource random) {}
+        RandomSource random,
+        RecordSchemas schemas) {}

@@ -10,6 +10,8 @@ import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
+import io.rowlock.bench.outbox.ScheduleBenchmark;
+import io.rowlock.bench.outbox.TableBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.scale.ApplyBenchmark;
@@ -17,6 +19,7 @@ import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
 import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
+import io.rowlock.bench.schema.ValidationBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
 import io.rowlock.bench.transaction.TransactionBenchmark;
 import java.io.IOException;
@@ -51,9 +54,12 @@ public final class Bench {
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
                 case "queues" -> QueueBenchmark.run(rest);
+                case "schedule" -> ScheduleBenchmark.run(rest);
                 case "security" -> SecurityBenchmark.run(rest);
+                case "table" -> TableBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
                 case "tune" -> Tuning.run(rest);
+                case "validation" -> ValidationBenchmark.run(rest);
                 case "--help" -> System.out.print(usage());
                 default -> SideBySide.run(arguments);
             }
@@ -79,8 +85,11 @@ public final class Bench {
                 LinkBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
                 QueueBenchmark.USAGE,
+                ScheduleBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
+                TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
+                ValidationBenchmark.USAGE,
                 CompactionBenchmark.USAGE);
     }
 }

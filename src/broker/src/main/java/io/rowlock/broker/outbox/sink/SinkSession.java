@@ -1,0 +1,207 @@
+package io.rowlock.broker.outbox.sink;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.broker.outbox.source.SinkStore;
+import io.rowlock.broker.security.acl.Access;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.acl.ResourceType;
+import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
+
+/** Serves one sink, in turns: check the topic, read from the stored positions, and write records and positions together. Confined to the runner's thread. */
+final class SinkSession {
+    private static final System.Logger LOG = System.getLogger(SinkSession.class.getName());
+
+    private static final int PROBLEM_CHARS_MAX = 1_000;
+
+    /** The result of a turn. */
+    enum Turn {
+        IDLE,
+        CAUGHT_UP,
+        BEHIND
+    }
+
+    private final String source;
+    private final SinkStore store;
+    private final RelayEnvironment environment;
+    private final Executor thread;
+    private final LongAdder parkedRecords;
+    private final TopicReader reader;
+
+    private Sink sink;
+
+    /** After a failed or rejected write, only the database knows the positions. */
+    private boolean awaitsReload;
+
+    private @Nullable String problem;
+    private @Nullable String storedProblem;
+
+    SinkSession(
+            String source,
+            Sink sink,
+            SinkStore store,
+            RelayEnvironment environment,
+            Executor thread,
+            LongAdder parkedRecords) {
+        this.source = source;
+        this.sink = sink;
+        this.store = store;
+        this.environment = environment;
+        this.thread = thread;
+        this.parkedRecords = parkedRecords;
+        this.reader = new TopicReader(environment, thread);
+    }
+
+    void reload(Sink stored) {
+        sink = stored;
+        storedProblem = stored.problem();
+        awaitsReload = false;
+    }
+
+    boolean hasProblem() {
+        return problem != null;
+    }
+
+    /** Completes on the thread. Fails only if the sink's problem cannot be stored. */
+    CompletionStage<Turn> turn() {
+        if (awaitsReload) {
+            return CompletableFuture.completedFuture(Turn.IDLE);
+        }
+        return Stages.call(this::locate)
+                .thenComposeAsync(this::copy, thread)
+                .handleAsync(
+                        (turn, failure) -> {
+                            awaitsReload |= failure != null;
+                            setProblem(failure == null ? reader.problem() : OutageLogger.reason(failure));
+                            return failure == null ? turn : Turn.IDLE;
+                        },
+                        thread)
+                .thenCompose(turn -> Objects.equals(problem, storedProblem)
+                        ? CompletableFuture.completedFuture(turn)
+                        : store.report(sink, problem)
+                                .thenApplyAsync(
+                                        reported -> {
+                                            storedProblem = problem;
+                                            return turn;
+                                        },
+                                        thread));
+    }
+
+    private void setProblem(@Nullable String text) {
+        String found = text == null ? null : text.substring(0, Math.min(text.length(), PROBLEM_CHARS_MAX));
+        if (found != null && problem == null) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The sink of topic {0} in outbox {1} waits: {2}",
+                    sink.topic(),
+                    source,
+                    found);
+        } else if (found == null && problem != null) {
+            LOG.log(System.Logger.Level.INFO, "The sink of topic {0} in outbox {1} continues", sink.topic(), source);
+        }
+        problem = found;
+    }
+
+    private CompletionStage<TopicInfo> locate() {
+        TopicInfo topic = readableTopic();
+        if (sink.topicId() == null || topic.id().equals(sink.topicId())) {
+            return CompletableFuture.completedFuture(topic);
+        }
+        // Another node may already have read the re-created topic, while this node's image still has the deleted one.
+        // The sink would then start both of them again.
+        return environment.refresh().get().thenApplyAsync(refreshed -> readableTopic(), thread);
+    }
+
+    private TopicInfo readableTopic() {
+        MetadataImage image = environment.image().get();
+        if (!FeatureLevels.finalizedIn(image).isEnabled(Feature.SINKS)) {
+            throw new IllegalStateException(
+                    "The feature " + Feature.SINKS.featureName() + " is off: upgrade all nodes, then raise it");
+        }
+        if (!access().permits(AclOperation.READ, ResourceType.TOPIC, sink.topic())) {
+            throw new IllegalStateException(sink.principal() + " has no READ permission on topic " + sink.topic());
+        }
+        TopicInfo topic = image.topic(sink.topic());
+        if (topic == null) {
+            throw new IllegalStateException("Topic " + sink.topic() + " does not exist");
+        }
+        return topic;
+    }
+
+    private Access access() {
+        return environment.authorizer().forConnection(null).access(sink.principal(), ApiKey.FETCH);
+    }
+
+    private CompletionStage<Turn> copy(TopicInfo topic) {
+        return reader.read(topic, new SinkPlan(sink, topic).start())
+                .thenComposeAsync(results -> plan(topic, results), thread)
+                .thenComposeAsync(
+                        plan -> plan.changes.positions().isEmpty()
+                                ? CompletableFuture.completedFuture(Turn.IDLE)
+                                : write(plan),
+                        thread);
+    }
+
+    private CompletionStage<SinkPlan> plan(TopicInfo topic, Map<Integer, SinkResult> results) {
+        if (sink.mode() == Sink.Mode.INTAKE) {
+            return CompletableFuture.completedFuture(plan(topic, results, new IntakeRecords()));
+        }
+        TableRows rows = new TableRows(sink, environment.schemas(), access());
+        SinkPlan plan = plan(topic, results, rows);
+        if (!rows.lacksSchema()) {
+            return CompletableFuture.completedFuture(plan);
+        }
+        // The producer may have registered its schema on another node a moment ago. Only a refresh shows that it is
+        // missing.
+        return environment
+                .schemas()
+                .refresh()
+                .thenApplyAsync(
+                        refreshed -> {
+                            if (!refreshed) {
+                                throw new IllegalStateException(
+                                        "A record has an unknown schema, and the registry's database is unavailable");
+                            }
+                            return plan(topic, results, new TableRows(sink, environment.schemas(), access()));
+                        },
+                        thread);
+    }
+
+    private SinkPlan plan(TopicInfo topic, Map<Integer, SinkResult> results, RecordMapper mapper) {
+        SinkPlan plan = new SinkPlan(sink, topic);
+        results.forEach((partition, result) -> plan.add(partition, result, mapper));
+        return plan;
+    }
+
+    private CompletionStage<Turn> write(SinkPlan plan) {
+        long nextToken = environment.random().nextLong();
+        return store.write(sink, nextToken, plan.changes)
+                .thenApplyAsync(
+                        parked -> {
+                            if (parked.isEmpty()) {
+                                awaitsReload = true;
+                                return Turn.IDLE;
+                            }
+                            parkedRecords.add((long) parked.getAsInt()
+                                    + plan.changes.parked().size());
+                            reader.moveToEnd(plan.changes.positions().keySet());
+                            sink = sink.at(nextToken, plan.changes.topicId(), plan.end());
+                            return plan.isBehind() ? Turn.BEHIND : Turn.CAUGHT_UP;
+                        },
+                        thread);
+    }
+}
