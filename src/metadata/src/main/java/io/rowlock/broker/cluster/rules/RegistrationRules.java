@@ -73,7 +73,7 @@ final class RegistrationRules {
         } else {
             rules.replaceDirectory(replaced);
         }
-        if (isNewCluster(tx) && node.features().supported().isEnabled(Feature.BALANCER)) {
+        if (isNewCluster(tx, nodes) && node.features().supported().isEnabled(Feature.BALANCER)) {
             BalancerState.turnOnByDefault(tx.entries());
         }
         long epoch = tx.newBrokerEpoch();
@@ -87,9 +87,9 @@ final class RegistrationRules {
         return new RegistrationResult.Registered(tx.cluster().clusterId(), epoch, tx.version());
     }
 
-    /** A cluster that was restored from a bucket has had no node either, but it has feature levels. */
-    private static boolean isNewCluster(MetadataTransaction tx) {
-        return tx.lastBrokerEpoch() == 0
+    /** A cluster that was restored from a bucket has no node either, but it has feature levels. */
+    private static boolean isNewCluster(MetadataTransaction tx, Nodes nodes) {
+        return nodes.byId().isEmpty()
                 && tx.entries().get(FeatureLevels.FINALIZED).byName().isEmpty();
     }
 
