@@ -10,6 +10,7 @@ import io.rowlock.registry.rules.RegistryQueries;
 import io.rowlock.registry.rules.SchemaParser;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.VersionEntry;
+import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.UndecodableRecordException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -70,6 +71,15 @@ public final class RegisteredSchemas implements RecordSchemas {
             return ids.stream()
                     .flatMap(id -> image.uses(id).stream())
                     .anyMatch(version -> version.isLive() && subjects.test(version.subject()));
+        }
+
+        @Override
+        public boolean hasMessageIndexes() throws InvalidPayloadException {
+            try {
+                return parser.parse(image, ids.get(0)).type() == SchemaType.PROTOBUF;
+            } catch (RegistryException e) {
+                throw new InvalidPayloadException(String.valueOf(e.getMessage()), e);
+            }
         }
 
         @Override

@@ -86,6 +86,9 @@ BEGIN
     IF id IS NULL OR octet_length(id) NOT BETWEEN 1 AND 500 THEN
         RAISE EXCEPTION 'The id % is invalid: use 1 to 500 bytes', quote_nullable(left(id, 100)) USING ERRCODE = 'invalid_parameter_value';
     END IF;
+    IF strpos(id, '.scheduled/') > 0 THEN
+        RAISE EXCEPTION 'The id "%" is invalid: ".scheduled/" is reserved for the records of intakes', id USING ERRCODE = 'invalid_parameter_value';
+    END IF;
     IF (due BETWEEN '0001-01-01Z' AND '9999-12-31 23:59:59.999Z') IS NOT TRUE THEN
         RAISE EXCEPTION 'The due time % of record "%" is invalid: pass a time in the years 1 to 9999', quote_nullable(due), id
             USING ERRCODE = 'invalid_parameter_value';

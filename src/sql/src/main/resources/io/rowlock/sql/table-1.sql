@@ -63,7 +63,7 @@ BEGIN
         WHEN trusted THEN NULL
         WHEN NOT EXISTS (
             SELECT FROM pg_namespace AS n, pg_database AS d WHERE n.oid = t.relnamespace AND d.datname = current_database()
-                AND (pg_has_role(n.nspowner, writer, 'MEMBER') OR n.nspowner IN (d.datdba, 'pg_database_owner'::regrole)))
+                AND pg_has_role(CASE n.nspowner WHEN 'pg_database_owner'::regrole THEN d.datdba ELSE n.nspowner END, writer, 'MEMBER'))
             THEN 'is in a schema of such a role'
         WHEN t.relkind <> 'r' OR t.relispartition THEN 'is partitioned, or a partition'
         WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = target) THEN 'has a trigger or a foreign key'
@@ -302,9 +302,7 @@ GRANT EXECUTE ON FUNCTION
 TO PUBLIC;
 REVOKE ALL ON FUNCTION rowlock.table_store, rowlock.sink_write_table FROM PUBLIC;
 
-DO $$
-BEGIN
-    PERFORM rowlock.grant_new_function('rowlock.table_register(text, regclass, text)', 'The part of rowlock.materialize that needs a grant');
-    PERFORM rowlock.grant_new_function('rowlock.table_unregister(regclass)', 'The part of rowlock.dematerialize that needs a grant');
-END
-$$;
+-- A table gives a role the records of a topic, which no earlier function did. So only a new call of grant_access grants these two.
+REVOKE ALL ON FUNCTION rowlock.table_register, rowlock.table_unregister FROM PUBLIC;
+COMMENT ON FUNCTION rowlock.table_register IS 'The part of rowlock.materialize that needs a grant';
+COMMENT ON FUNCTION rowlock.table_unregister IS 'The part of rowlock.dematerialize that needs a grant';

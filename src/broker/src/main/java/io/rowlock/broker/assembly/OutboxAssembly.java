@@ -1,12 +1,15 @@
 package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.leader.OutboxAppendService;
 import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.protocol.ApiKey;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -45,12 +48,20 @@ public final class OutboxAssembly implements FeatureAssembly {
     /** A row is parked only if it is invalid with the latest metadata and the latest schemas. */
     private static CompletionStage<Void> catchUp(BrokerContext node) {
         return node.catchUp()
-                .thenCompose(any -> node.ports().schemas().refresh())
+                .thenCompose(any -> validatesSchemas(node.image())
+                        ? node.ports().schemas().refresh()
+                        : CompletableFuture.completedFuture(true))
                 .thenAccept(refreshed -> {
                     if (!refreshed) {
                         throw new IllegalStateException("the schema registry's database is unavailable");
                     }
                 });
+    }
+
+    /** An outbox must not depend on the registry in a cluster that does not use it. */
+    private static boolean validatesSchemas(MetadataImage image) {
+        return image.topics().stream()
+                .anyMatch(topic -> topic.configs().keySet().stream().anyMatch(SchemaConfigs::contains));
     }
 
     public OutboxRelay newRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {

@@ -145,8 +145,10 @@ final class RelaySession {
             relayPartition.giveUp("its batch may no longer be written to topic " + topic.name());
             return;
         }
+        // The batch was valid when it was stored, and may be in the log. A schema that was deleted since must not park
+        // it.
         InternalBatch encoded = new BatchEncoder(
-                        environment.settings().apply(topic),
+                        environment.settings().apply(topic).withoutSchemaCheck(),
                         batch.producerId(),
                         batch.producerEpoch(),
                         environment.clock().wallMillis())

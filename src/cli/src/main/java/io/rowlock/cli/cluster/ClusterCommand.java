@@ -1,13 +1,12 @@
 package io.rowlock.cli.cluster;
 
-import java.time.Instant;
-import io.rowlock.admin.Node;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.BalancerStatus;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Configs;
+import io.rowlock.admin.Node;
 import io.rowlock.admin.SecretRotation;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.Units;
@@ -20,6 +19,7 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.protocol.message.UnregisterBrokerRequest;
 import io.rowlock.protocol.message.UnregisterBrokerResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -242,13 +242,17 @@ public final class ClusterCommand extends ClientCommand {
         return run(session -> {
             confirmation.require(terminal, "Rotate the cluster secret, and end all console sessions?");
             Instant rotatedAt = SecretRotation.run(session);
-            List<Integer> down = session.cluster().nodes().values().stream().filter(node -> !node.up()).map(Node::id).toList();
+            List<Integer> down = session.cluster().nodes().values().stream()
+                    .filter(node -> !node.up())
+                    .map(Node::id)
+                    .toList();
             output().done(
-                    new Row().with("rotatedAt", rotatedAt.toString()).with("nodesDown", down),
-                    "Rotated the cluster secret. "
-                            + (down.isEmpty()
-                                    ? "No running node accepts the old one."
-                                    : "The nodes " + down + " are down, and accept the old one until they register again. Stop them if they still run."));
+                            new Row().with("rotatedAt", rotatedAt.toString()).with("nodesDown", down),
+                            "Rotated the cluster secret. "
+                                    + (down.isEmpty()
+                                            ? "No running node accepts the old one."
+                                            : "The nodes " + down
+                                                    + " are down, and accept the old one until they register again. Stop them if they still run."));
         });
     }
 }

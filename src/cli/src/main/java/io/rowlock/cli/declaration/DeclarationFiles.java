@@ -67,7 +67,8 @@ public final class DeclarationFiles {
                     continue;
                 }
                 if (!Files.exists(entry)) {
-                    throw CommandException.usage(entry + " is a link to something that does not exist. Restore that, or delete the link.");
+                    throw CommandException.usage(
+                            entry + " is a link to something that does not exist. Restore that, or delete the link.");
                 } else if (Files.isDirectory(entry)) {
                     readDirectory(entry, depth + 1);
                 } else if (isYaml) {
@@ -93,7 +94,8 @@ public final class DeclarationFiles {
         SourceText source = SourceText.read(terminal, file, budget);
         // A failed command leaves an empty file, and the users in it would be deleted.
         if (source.text().isBlank()) {
-            throw CommandException.usage("There are no resources in " + file + ", because it is empty. Delete it, or write a comment into it.");
+            throw CommandException.usage("There are no resources in " + file
+                    + ", because it is empty. Delete it, or write a comment into it.");
         }
         YamlParser.parse(source, budget, document -> {
             documents++;

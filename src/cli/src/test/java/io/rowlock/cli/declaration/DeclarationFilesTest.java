@@ -245,7 +245,8 @@ class DeclarationFilesTest {
         assertThat(read(directory).topics()).hasSize(1);
 
         Files.createSymbolicLink(directory.resolve("team"), Path.of("submodule/team"));
-        assertThatThrownBy(() -> read(directory)).hasMessageContaining("team is a link to something that does not exist");
+        assertThatThrownBy(() -> read(directory))
+                .hasMessageContaining("team is a link to something that does not exist");
     }
 
     @Test

@@ -54,6 +54,11 @@ class LaggingRegistryTest {
         }
 
         @Override
+        public boolean hasMessageIndexes() {
+            return false;
+        }
+
+        @Override
         public void validate(ByteBuffer payload) {
             throw new AssertionError("The topic checks only ids");
         }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -39,8 +40,12 @@ class MaterializeTest {
     static void start() {
         postgres = PostgresServer.start(TestServers.freshHome("materialize"));
         shop = OutboxDatabase.createReleased(postgres.access(), "shop");
+        own(InstallScript.text());
+        assertThatThrownBy(() -> shop.run("SELECT rowlock.dematerialize('pg_class')"))
+                .as("the script alone gives a writing role no tables")
+                .hasMessageStartingWith("42501");
         own(
-                InstallScript.text(),
+                "SELECT rowlock.grant_access('shop_app')",
                 "GRANT CREATE ON SCHEMA public TO shop_app",
                 "GRANT CREATE ON DATABASE shop TO shop_app");
         own("CREATE TABLE others (key text, value jsonb)");
@@ -100,6 +105,34 @@ class MaterializeTest {
         send("prices", "a=NULL", "b=6");
         awaitRows("price", "b=6", "d=5");
         assertThat(shop.query("SELECT count(*) FROM others")).containsExactly("0");
+    }
+
+    /** That role could swap two schemas between the check of a table and the write, which would then run its trigger. */
+    @Test
+    void theOwnerOfTheDatabaseIsNotTrustedMoreThanOthers() {
+        PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), "tenant");
+        PostgresAccess admin = new PostgresAccess(
+                owner.url(), postgres.access().user(), postgres.access().password());
+        OutboxDatabase.run(admin, InstallScript.text(), "SELECT rowlock.grant_access('tenant')");
+
+        assertThatThrownBy(() -> OutboxDatabase.run(owner, "SELECT rowlock.materialize('prices', 'price')"))
+                .hasMessageContaining("is in a schema of such a role");
+    }
+
+    @Test
+    void aTableThatFailsLargeWritesGetsSmallerOnes() {
+        broker.createTopic("slow", 1);
+        send("slow", IntStream.range(0, 3_000).mapToObj(i -> i + "=1").toArray(String[]::new));
+        own(
+                "CREATE TABLE slow (key text PRIMARY KEY, value jsonb)",
+                """
+                CREATE FUNCTION time_out() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                    IF (SELECT count(*) FROM added) > 2000 THEN RAISE query_canceled; END IF;
+                    RETURN NULL;
+                END $$""",
+                "CREATE TRIGGER time_out AFTER INSERT ON slow REFERENCING NEW TABLE AS added EXECUTE FUNCTION time_out()",
+                "SELECT rowlock.materialize('slow', 'slow')");
+        shop.await("SELECT count(*) FROM slow", "3000");
     }
 
     @Test

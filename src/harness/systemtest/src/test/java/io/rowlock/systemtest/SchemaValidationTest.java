@@ -24,6 +24,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.RetriableException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -165,6 +166,9 @@ class SchemaValidationTest {
         try (Producer<byte[], byte[]> producer = producer("none")) {
             assertRejected(producer, new ProducerRecord<>(topic, schema.frame(invalid)), message);
             Clients.done(producer.send(new ProducerRecord<>(topic, schema.frame(valid))));
+            ProducerRecord<byte[], byte[]> allInTheHeader = new ProducerRecord<>(topic, new byte[0]);
+            allInTheHeader.headers().add("__value_schema_id", schema.frame(valid));
+            assertRejected(producer, allInTheHeader, "its header has further bytes");
         }
     }
 
@@ -196,11 +200,15 @@ class SchemaValidationTest {
     void recordsAreDecidedWhilePostgresIsPaused() {
         String topic = Clients.topic(node, "paused", 1, PAYLOAD);
         SampleSchemas.Registered schema = schemas.register(topic + "-value", "AVRO", SampleSchemas.AVRO);
-        try (Producer<byte[], byte[]> producer = Clients.producer(node, Map.of("enable.idempotence", false))) {
+        try (Producer<byte[], byte[]> producer =
+                Clients.producer(node, Map.of("enable.idempotence", false, "retries", 0))) {
             postgres.pause();
             try {
                 Clients.done(producer.send(new ProducerRecord<>(topic, schema.frame(2))));
-                assertRejected(producer, new ProducerRecord<>(topic, new byte[] {0, 127, 0, 0, 0}), "no version of");
+                assertRejected(producer, new ProducerRecord<>(topic, schema.frame()), "does not match");
+                assertThat(Clients.failure(producer.send(new ProducerRecord<>(topic, new byte[] {0, 127, 0, 0, 0}))))
+                        .as("another node may know the schema")
+                        .isInstanceOf(RetriableException.class);
             } finally {
                 postgres.resume();
             }

@@ -98,7 +98,7 @@ class TieredStorageGuideTest {
         killed.launch();
         assertThat(killed.awaitExit(Duration.ofMinutes(2))).isEqualTo(2);
         assertThat(killed.output()).contains("This cluster has tiered topics");
-        names.forEach(name -> killed.set(name, settings.get(name)));
+        names.forEach(name -> killed.set(name, settings.getOrDefault(name, "")));
     }
 
     private void assertTheViewShowsACompleteBackup(String url) throws IOException {

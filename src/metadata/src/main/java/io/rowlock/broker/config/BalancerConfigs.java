@@ -39,7 +39,7 @@ final class BalancerConfigs {
                     "The disk use above which the balancer moves replicas off a node, in percent. It fills a node to"
                             + " 10 points less, or to 10 points more for the replicas of a dead or retiring node.");
     static final Setting EXCLUDED_TOPICS = Setting.named("balancer.excluded.topics", LIST, "")
-.validatedBy(value -> value.matches("[A-Za-z0-9._,-]*") ? null : "topic names, separated by commas")
+            .validatedBy(value -> value.matches("[A-Za-z0-9._,-]*") ? null : "topic names, separated by commas")
             .documented("The topics whose replicas the balancer moves only off dead and retiring nodes.");
 
     static final List<Setting> ALL = List.of(

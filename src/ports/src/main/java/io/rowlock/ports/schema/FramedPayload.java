@@ -4,8 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A key or value in the wire format of Confluent's serializers, split into its schema's id and the rest. */
-public record FramedPayload(SchemaId id, ByteBuffer payload) {
+/**
+ * A key or value in the wire format of Confluent's serializers, split into its schema's id and the rest.
+ *
+ * @param inHeader the header's bytes after the id, or null if the key or value starts with the id
+ */
+public record FramedPayload(SchemaId id, @Nullable ByteBuffer inHeader, ByteBuffer rest) {
     private static final int NUMERIC_BYTES = 1 + Integer.BYTES;
     private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
 
@@ -29,13 +33,41 @@ public record FramedPayload(SchemaId id, ByteBuffer payload) {
         } else {
             return null;
         }
-        return new FramedPayload(
-                id,
-                header == null
-                        ? frame.slice()
-                        : ByteBuffer.allocate(frame.remaining() + bytes.length)
-                                .put(frame)
-                                .put(bytes)
-                                .flip());
+        return header == null
+                ? new FramedPayload(id, null, frame.slice())
+                : new FramedPayload(id, frame.slice(), ByteBuffer.wrap(bytes));
+    }
+
+    /**
+     * Returns the bytes that would follow the id in a key or value.
+     *
+     * @throws InvalidPayloadException if the header has more than the id and the message indexes. A consumer would not read that part
+     */
+    public ByteBuffer payload(RecordSchemas.Schema schema) throws InvalidPayloadException {
+        if (inHeader == null) {
+            return rest.duplicate();
+        }
+        if (inHeader.hasRemaining() && !(schema.hasMessageIndexes() && areMessageIndexes(inHeader.duplicate()))) {
+            throw new InvalidPayloadException("its header has further bytes after the schema id.");
+        }
+        if (!inHeader.hasRemaining() && schema.hasMessageIndexes()) {
+            throw new InvalidPayloadException("its header has no message indexes after the schema id.");
+        }
+        return ByteBuffer.allocate(inHeader.remaining() + rest.remaining())
+                .put(inHeader.duplicate())
+                .put(rest.duplicate())
+                .flip();
+    }
+
+    /** A count below 64 as a zigzag varint, and then exactly that many varints. */
+    private static boolean areMessageIndexes(ByteBuffer bytes) {
+        byte count = bytes.get();
+        int left = count / 2;
+        boolean ended = true;
+        while (left > 0 && bytes.hasRemaining()) {
+            ended = bytes.get() >= 0;
+            left -= ended ? 1 : 0;
+        }
+        return count >= 0 && count % 2 == 0 && left == 0 && ended && !bytes.hasRemaining();
     }
 }

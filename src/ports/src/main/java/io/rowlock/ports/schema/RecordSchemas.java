@@ -33,6 +33,9 @@ public interface RecordSchemas {
         /** Whether it is such a version of any of these subjects. */
         boolean isVersionOfAny(Predicate<String> subjects);
 
+        /** Whether the bytes after the schema id start with Protobuf's message indexes. */
+        boolean hasMessageIndexes() throws InvalidPayloadException;
+
         /** Checks the bytes after the schema id. The exception names the field at fault. Keep it off event loops. */
         void validate(ByteBuffer payload) throws InvalidPayloadException;
 

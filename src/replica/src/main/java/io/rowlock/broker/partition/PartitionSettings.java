@@ -30,4 +30,12 @@ public record PartitionSettings(
         @Nullable CompactionConfig compaction,
         @Nullable LinkedTopic link,
         boolean sealed,
-        RemoteConfig remote) {}
+        RemoteConfig remote) {
+    /** These settings without the topic's schema validation. */
+    public PartitionSettings withoutSchemaCheck() {
+        RecordContentValidator unchecked = new RecordContentValidator(
+                records.maxBatchBytes(), records.timestamps(), records.keyRequired(), records.compression());
+        return new PartitionSettings(
+                validator, unchecked, minInSyncReplicas, flushPolicy, log, compaction, link, sealed, remote);
+    }
+}

@@ -158,7 +158,7 @@ public final class TopicSchemaCheck implements SchemaCheck {
         }
         try {
             if (rule(isKey).level() == SchemaRule.Level.PAYLOAD) {
-                schema.validate(framed.payload());
+                schema.validate(framed.payload(schema));
             }
             return null;
         } catch (InvalidPayloadException e) {

@@ -29,7 +29,7 @@ public final class BatchValidationPool {
 
     private static final long REWRITTEN_BYTES_MAX = 64L << 20;
 
-    /** How long a batch with an unknown schema waits for the registry before it is rejected. */
+    /** How long a batch with an unknown schema waits for the registry. */
     private static final Duration SCHEMA_WAIT = Duration.ofMillis(500);
 
     /** A queued batch. */
@@ -77,15 +77,28 @@ public final class BatchValidationPool {
                             if (first.result() instanceof Invalid invalid && invalid.lacksSchema()) {
                                 // A producer registers its schema on one node, and at once sends a record to another.
                                 // That node may not have loaded the schema yet.
-                                Stages.atMost(
-                                                Stages.call(schemas::refresh).toCompletableFuture(),
-                                                SCHEMA_WAIT,
-                                                scheduler)
-                                        .thenRun(() -> enqueue(new Work(rules, records, done)));
+                                Stages.limit(Stages.call(schemas::refresh), scheduler, SCHEMA_WAIT, () -> false)
+                                        .whenComplete((refreshed, failure) -> enqueue(new Work(
+                                                rules,
+                                                records,
+                                                failure == null && refreshed
+                                                        ? done
+                                                        : second -> done.accept(undecided(second)))));
                             } else {
                                 done.accept(first);
                             }
                         }));
+    }
+
+    /** Without a refresh the schema may exist, and a producer drops a batch that gets INVALID_RECORD. It retries this error. */
+    private static Validated undecided(Validated second) {
+        return second.result() instanceof Invalid invalid && invalid.lacksSchema()
+                ? new Validated(
+                        new Invalid(
+                                ErrorCode.KAFKA_STORAGE_ERROR,
+                                "the schema registry's database is unavailable, and " + invalid.message()),
+                        0)
+                : second;
     }
 
     private synchronized void enqueue(Work work) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns the results of one read into changes, and into the positions after exactly those changes. Not thread-safe. */
 final class SinkPlan {
-    private static final int RECORDS_MAX = 5_000;
+    static final int RECORDS_MAX = 5_000;
 
     /** A write ends with the record that reaches this, counted like {@link OutboxRow#memoryBytes}. */
     private static final long MEMORY_MAX = 8 << 20;
@@ -39,11 +39,13 @@ final class SinkPlan {
 
     private final Map<Integer, Position> start;
     private final boolean isTable;
+    private final int recordsMax;
     private int records;
     private long memory;
 
     /** @throws IllegalStateException if the sink cannot read this topic now */
-    SinkPlan(Sink sink, TopicInfo topic) {
+    SinkPlan(Sink sink, TopicInfo topic, int recordsMax) {
+        this.recordsMax = recordsMax;
         if (LinkedTopic.isLinked(topic.configs())) {
             throw new IllegalStateException("A link copies topic " + topic.name() + ": promote it first");
         }
@@ -93,7 +95,7 @@ final class SinkPlan {
     }
 
     private boolean isFull() {
-        return records >= RECORDS_MAX || changes.parked().size() >= RECORDS_MAX || memory >= MEMORY_MAX;
+        return records >= recordsMax || changes.parked().size() >= RECORDS_MAX || memory >= MEMORY_MAX;
     }
 
     void add(int partition, SinkResult result, RecordMapper mapper) {

@@ -47,6 +47,9 @@ final class SinkSession {
     /** After a failed or rejected write, only the database knows the positions. */
     private boolean awaitsReload;
 
+    /** Halved after a failed write, because a table with a slow trigger would time out at the same size forever. */
+    private int recordsMax = SinkPlan.RECORDS_MAX;
+
     private @Nullable String problem;
     private @Nullable String storedProblem;
 
@@ -147,7 +150,7 @@ final class SinkSession {
     }
 
     private CompletionStage<Turn> copy(TopicInfo topic) {
-        return reader.read(topic, new SinkPlan(sink, topic).start())
+        return reader.read(topic, new SinkPlan(sink, topic, recordsMax).start())
                 .thenComposeAsync(results -> plan(topic, results), thread)
                 .thenComposeAsync(
                         plan -> plan.changes.positions().isEmpty()
@@ -182,7 +185,7 @@ final class SinkSession {
     }
 
     private SinkPlan plan(TopicInfo topic, Map<Integer, SinkResult> results, RecordMapper mapper) {
-        SinkPlan plan = new SinkPlan(sink, topic);
+        SinkPlan plan = new SinkPlan(sink, topic, recordsMax);
         results.forEach((partition, result) -> plan.add(partition, result, mapper));
         return plan;
     }
@@ -190,6 +193,11 @@ final class SinkSession {
     private CompletionStage<Turn> write(SinkPlan plan) {
         long nextToken = environment.random().nextLong();
         return store.write(sink, nextToken, plan.changes)
+                .whenCompleteAsync(
+                        (parked, failure) -> recordsMax = failure == null
+                                ? Math.min(SinkPlan.RECORDS_MAX, recordsMax + 1 + recordsMax / 8)
+                                : Math.max(1, recordsMax / 2),
+                        thread)
                 .thenApplyAsync(
                         parked -> {
                             if (parked.isEmpty()) {

@@ -77,7 +77,8 @@ final class TableRows implements RecordMapper {
         }
         String part = isKey ? "key" : "value";
         try {
-            return schema(framed.id(), part).toJson(framed.payload());
+            RecordSchemas.Schema schema = schema(framed.id(), part);
+            return schema.toJson(framed.payload(schema));
         } catch (InvalidPayloadException e) {
             throw new Undecodable("The " + part + " does not match schema " + framed.id() + ". " + e.getMessage());
         }

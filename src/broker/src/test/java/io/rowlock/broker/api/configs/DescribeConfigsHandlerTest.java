@@ -158,11 +158,13 @@ class DescribeConfigsHandlerTest {
     void aThrottleRateIsListedOnlyWhileItIsSet() {
         String leader = "leader.replication.throttled.rate";
         assertThat(describe(resource(BROKER, "1")).configs())
-                .noneMatch(config -> config.name().contains("throttled") && !config.name().startsWith("balancer."));
+                .noneMatch(config ->
+                        config.name().contains("throttled") && !config.name().startsWith("balancer."));
 
         overrides = BrokerOverrides.NONE.withNode(1, Map.of(leader, "100"));
         assertThat(describe(resource(BROKER, "1")).configs())
-                .filteredOn(config -> config.name().contains("throttled") && !config.name().startsWith("balancer."))
+                .filteredOn(config ->
+                        config.name().contains("throttled") && !config.name().startsWith("balancer."))
                 .extracting(
                         DescribeConfigsResourceResult::name,
                         DescribeConfigsResourceResult::value,

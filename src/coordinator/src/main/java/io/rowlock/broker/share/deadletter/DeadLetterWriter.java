@@ -156,7 +156,9 @@ public final class DeadLetterWriter {
         } catch (IOException e) {
             return failed("the original records cannot be read: " + e);
         }
-        InternalBatch encoded = InternalBatch.validate(batch.build(), settings, now);
+        // A record often becomes a dead letter because it is malformed. Rejecting its copy would stop the
+        // share-partition.
+        InternalBatch encoded = InternalBatch.validate(batch.build(), settings.withoutSchemaCheck(), now);
         if (encoded.invalid() != null) {
             return failed(encoded.invalid().message());
         }
