@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.embedded.BrokerAdmin.Requests;
+import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import java.util.List;
@@ -36,7 +37,8 @@ class ConcurrentResetTest {
 
     @Test
     void restoresDeclaredTopicsDespiteConcurrentAutoCreation() {
-        try (BrokerRuntime engine = BrokerRuntime.start(0, null, BrokerSettings.of(Map.of()), BrokerSecurity.NONE)) {
+        try (BrokerRuntime engine =
+                BrokerRuntime.start(0, null, BrokerSettings.of(Map.of()), BrokerSecurity.NONE, RecordSchemas.NONE)) {
             BrokerAdmin administration = new BrokerAdmin(engine);
             administration.create(DECLARED);
             administration.withConnection(requests -> {
