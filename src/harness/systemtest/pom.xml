@@ -133,6 +133,12 @@
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
     </dependency>
+    <!-- Kafka's client needs it for OAUTHBEARER with a token file. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- For compiling the application that runs as a process on the peer's class path: nothing that it needs beside comes along. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>

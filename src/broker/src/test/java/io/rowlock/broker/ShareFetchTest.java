@@ -398,6 +398,23 @@ class ShareFetchTest {
         Wait.until("the record is archived", () -> stored().startOffset() == 1);
     }
 
+    @Test
+    void aDeadLetterIsNotCheckedAgainstSchemas() throws Exception {
+        String name = "dlq." + topic.name();
+        Map<String, String> configs =
+                Map.of("errors.deadletterqueue.group.enable", "true", "value.schema.validation", "id");
+        Wait.result(cluster.store.createTopics(
+                List.of(new NewTopic(new UUID(7, 7), name, false, List.of(List.of(2)), configs))));
+        configure(
+                Map.of("errors.deadletterqueue.topic.name", name, "errors.deadletterqueue.copy.record.enable", "true"));
+        append(1);
+        ShareMember member = member();
+        member.fetch();
+        member.acknowledge(0, 0, REJECT);
+
+        Wait.until("the record is archived", () -> stored().startOffset() == 1);
+    }
+
     private static String text(@Nullable ByteBuf bytes) {
         return Objects.requireNonNull(bytes).toString(StandardCharsets.UTF_8);
     }

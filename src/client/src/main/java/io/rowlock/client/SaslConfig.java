@@ -5,7 +5,6 @@ import io.rowlock.client.internal.security.Mechanism;
 import io.rowlock.client.internal.security.OAuthBearerMechanism;
 import io.rowlock.client.internal.security.PlainMechanism;
 import io.rowlock.client.internal.security.ScramMechanism;
-import io.rowlock.client.internal.security.TokenFile;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.net.URI;
 import java.nio.file.Path;
@@ -62,7 +61,7 @@ public final class SaslConfig {
     public static SaslConfig tokenFile(Path file) {
         TokenFile tokens = new TokenFile(file);
         var unused = tokens.get();
-        return new SaslConfig(new OAuthBearerMechanism(tokens, Map.of()));
+        return new SaslConfig(new OAuthBearerMechanism(tokens::get, Map.of()));
     }
 
     /**

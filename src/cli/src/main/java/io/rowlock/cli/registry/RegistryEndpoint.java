@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.session.Connection;
+import io.rowlock.client.TokenFile;
 import io.rowlock.client.admin.BrokerAddress;
-import io.rowlock.client.internal.security.TokenFile;
 import java.io.ByteArrayInputStream;
 import java.io.File;
 import java.io.IOException;

@@ -53,6 +53,7 @@ class PublicApiTest {
                         "OutgoingKafkaRecordMetadata",
                         "ProducerRecord",
                         "Record",
+                        "ScheduledDelivery",
                         "SerializationException",
                         "SerializationFailureHandler",
                         "Serializer",

@@ -4,6 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.rowlock.broker.config.SchemaConfigs;
+import io.rowlock.broker.config.Setting;
+import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.systemtest.differential.AcceptedDifference;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.docs.GeneratedParts;
@@ -23,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -63,7 +67,11 @@ class CompatibilityTest {
     void theTopicSettingsOnThePageAreThoseOfTheNode(ServerProcess server) throws IOException {
         assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
         try (Admin admin = Clients.admin(server)) {
-            String topic = Clients.topic(server, "compatibility", 1, Map.of());
+            // A node lists the settings of schema validation only where a topic sets them.
+            Map<String, String> schemaDefaults = TopicConfigs.all().stream()
+                    .filter(setting -> SchemaConfigs.contains(setting.name()))
+                    .collect(Collectors.toMap(Setting::name, setting -> String.valueOf(setting.defaultValue())));
+            String topic = Clients.topic(server, "compatibility", 1, schemaDefaults);
             String table = topicSettings(settings(admin, ConfigResource.Type.TOPIC, topic));
             assertThat(Files.readString(DOCS.resolve("reference/configuration.md")))
                     .contains("<!-- generated: topic-settings -->\n" + table + "<!-- end -->");

@@ -20,8 +20,11 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +95,24 @@ class OutboxRelayTest {
         assertThat(values("deleted")).containsExactly("new");
         assertThat(database.query("SELECT reason || ': ' || message FROM rowlock.v_outbox_parked"))
                 .containsExactly("OUTCOME_UNKNOWN: The record may have been written, but its topic was deleted");
+    }
+
+    @Test
+    void aNewSchemaRuleDoesNotParkAnUnconfirmedBatch() throws SQLException {
+        OutboxDatabase database = OutboxDatabase.create(postgres.access(), "validated");
+        broker.createTopic("validated", 1);
+        database.run("SELECT rowlock.produce('validated', 'k', 'old')");
+        AlterConfigOp rule =
+                new AlterConfigOp(new ConfigEntry("value.schema.validation", "id"), AlterConfigOp.OpType.SET);
+        whileUnconfirmed(
+                database,
+                () -> Clients.done(admin.incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "validated"), List.of(rule)))
+                        .all()));
+
+        assertThat(values("validated")).containsExactly("old");
+        assertThat(database.query("SELECT message FROM rowlock.v_outbox_parked"))
+                .isEmpty();
     }
 
     @Test
