@@ -5,6 +5,7 @@ import io.rowlock.client.internal.security.Mechanism;
 import io.rowlock.client.internal.security.OAuthBearerMechanism;
 import io.rowlock.client.internal.security.PlainMechanism;
 import io.rowlock.client.internal.security.ScramMechanism;
+import io.rowlock.client.internal.security.TokenFile;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.net.URI;
 import java.nio.file.Path;
@@ -61,7 +62,16 @@ public final class SaslConfig {
     public static SaslConfig tokenFile(Path file) {
         TokenFile tokens = new TokenFile(file);
         var unused = tokens.get();
-        return new SaslConfig(new OAuthBearerMechanism(tokens::get, Map.of()));
+        return new SaslConfig(new OAuthBearerMechanism(tokens, Map.of()));
+    }
+
+    /**
+     * Reads the token that {@link #tokenFile} would send, for example for an HTTP request. It blocks.
+     *
+     * @throws IllegalArgumentException if the file is unreadable, or holds no token
+     */
+    public static String readToken(Path file) {
+        return new TokenFile(file).get();
     }
 
     /**

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.session.Connection;
-import io.rowlock.client.TokenFile;
+import io.rowlock.client.SaslConfig;
 import io.rowlock.client.admin.BrokerAddress;
 import java.io.ByteArrayInputStream;
 import java.io.File;
@@ -91,7 +91,7 @@ final class RegistryEndpoint {
             String tokenUrl = properties.getOrDefault(Connection.TOKEN_URL, "").strip();
             if (tokenUrl.startsWith("file:")
                     && properties.getOrDefault("sasl.mechanism", "").strip().equals("OAUTHBEARER")) {
-                return "Bearer " + new TokenFile(Path.of(URI.create(tokenUrl))).get();
+                return "Bearer " + SaslConfig.readToken(Path.of(URI.create(tokenUrl)));
             }
             Map<String, String> jaas = jaasOptions(properties.getOrDefault(Connection.JAAS_CONFIG, ""));
             login = jaas.containsKey("password") ? jaas.get("username") + ":" + jaas.get("password") : null;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.rowlock.client.TokenFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,7 @@ class TokenFileTest {
     @Test
     void eachLoginSendsTheFilesCurrentToken() throws IOException {
         Path file = directory.resolve("token");
-        Mechanism mechanism = new OAuthBearerMechanism(new TokenFile(file)::get, Map.of());
+        Mechanism mechanism = new OAuthBearerMechanism(new TokenFile(file), Map.of());
         for (String token : List.of("first", "second", "x".repeat(512 << 10))) {
             Files.writeString(file, token.length() < 10 ? token + "\r\n" : token);
             assertThat(new String(mechanism.start().first(), UTF_8)).contains("auth=Bearer " + token + "\u0001");

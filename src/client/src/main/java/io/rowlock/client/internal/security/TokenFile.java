@@ -1,4 +1,4 @@
-package io.rowlock.client;
+package io.rowlock.client.internal.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,13 +7,14 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A bearer token in a file. Each call blocks to read the file again, because Kubernetes replaces a token before it expires. */
-public record TokenFile(Path file) {
+/** A bearer token in a file. Each call reads the file again, because Kubernetes replaces a token before it expires. */
+public record TokenFile(Path file) implements OAuthBearerMechanism.Tokens {
 
     /** The default limit of a broker for an OAuth login. */
     private static final int MAX_BYTES = 512 << 10;
 
     /** @throws IllegalArgumentException if the file is unreadable, or holds no token. The message omits its content */
+    @Override
     public String get() {
         byte[] content;
         try (InputStream in = Files.newInputStream(file)) {
