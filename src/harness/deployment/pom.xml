@@ -54,7 +54,12 @@
       <artifactId>rowlock-postgres</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- Kafka's clients parse OAuth tokens with it. -->
+    <!-- Kafka's clients parse OAuth tokens with these two. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
