@@ -72,6 +72,8 @@ class ServiceAccountTokenTest {
         Wait.until("the node reports the failed fetch", () -> node.output().contains("HTTP status 401"));
         Files.writeString(files.resolve("node"), "token-of-the-node\n");
         Path admin = project("admin", "admin", HOUR);
+        // The node limits how often it fetches the keys.
+        Wait.until("a login succeeds", () -> rowlock(admin, "topic", "list").exitCode() == 0);
         rowlock(admin, "topic", "create", TOPIC).expectSuccess();
         rowlock(admin, "acl", "create", "--principal", ACCOUNT, "-o", "read,write", "--topic", TOPIC, "--group", TOPIC)
                 .expectSuccess();
