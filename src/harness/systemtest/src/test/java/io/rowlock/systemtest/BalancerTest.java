@@ -82,10 +82,7 @@ class BalancerTest {
         Clients.fill(cluster, old, OLD_RECORDS);
         String live = Clients.topic(cluster, "live", replicas, configs);
 
-        // With more requests in flight, a producer can stall when its leader moves: see the limits in
-        // docs/manage/balancer.md.
-        Map<String, Object> producer = Map.of("max.in.flight.requests.per.connection", 1);
-        try (ClusterWork work = new ClusterWork(cluster, live, PARTITIONS, "balanced", 1, true, producer)) {
+        try (ClusterWork work = new ClusterWork(cluster, live, PARTITIONS, "balanced", 1, true)) {
             fillsANewNodeWhileTheNodeInChargeIsKilled(work);
             scalesDownOnlyAsFarAsTheReplicasAllow(work);
             replacesANodeThatStaysDead(work);

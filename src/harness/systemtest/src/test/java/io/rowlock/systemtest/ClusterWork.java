@@ -69,23 +69,11 @@ final class ClusterWork implements AutoCloseable {
      * @param patient whether an operation may take longer than by default: for when all nodes restart on a busy machine
      */
     ClusterWork(Brokers brokers, String topic, int partitions, String group, int members, boolean patient) {
-        this(brokers, topic, partitions, group, members, patient, Map.of());
-    }
-
-    ClusterWork(
-            Brokers brokers,
-            String topic,
-            int partitions,
-            String group,
-            int members,
-            boolean patient,
-            Map<String, Object> producerSettings) {
         this.brokers = brokers;
         this.topic = topic;
         this.partitions = partitions;
         this.group = group;
         this.producerConfig = new HashMap<>(Map.of("acks", "all", "linger.ms", 2));
-        producerConfig.putAll(producerSettings);
         if (patient) {
             producerConfig.put("delivery.timeout.ms", PATIENCE_MS);
             producerConfig.put("max.block.ms", PATIENCE_MS);
