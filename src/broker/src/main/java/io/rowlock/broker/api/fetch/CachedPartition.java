@@ -69,6 +69,10 @@ final class CachedPartition implements PartitionListener {
         // In Fetch, unlike in other APIs, Kafka treats any negative epoch as absent.
         currentLeaderEpoch = Math.max(-1, requested.currentLeaderEpoch());
         lastFetchedEpoch = requested.lastFetchedEpoch();
+        if (partitionSet.fetcherKind().isReplicas()) {
+            // A follower drops the responses to its earlier requests, so it may lack the offsets that were sent.
+            sentHighWatermark = -1;
+        }
     }
 
     /** Marks a target of a request version without topic ids. Its name may be empty, so the name does not show this. */

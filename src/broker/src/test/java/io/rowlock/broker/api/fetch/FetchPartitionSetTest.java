@@ -3,10 +3,14 @@ package io.rowlock.broker.api.fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.FetchRequest.FetchPartition;
 import java.lang.management.ManagementFactory;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class FetchPartitionSetTest {
 
@@ -35,6 +39,20 @@ class FetchPartitionSetTest {
         interest.pending();
         interest.awaitChange(wakes::incrementAndGet);
         assertThat(wakes).hasValue(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFollowerThatListsAPartitionAgainReceivesItsOffsetsAgain(FetcherKind kind) {
+        CachedPartition listed =
+                new FetchPartitionSet(new FetchSessionQuota(1, 1 << 20), kind).add(new UUID(1, 1), "", 0);
+        PartitionFetchResult offsets = new PartitionFetchResult(
+                listed, ErrorCode.NONE, 7, 7, 3, null, null, false, ReadReplicaSelector.NONE, null);
+        listed.recordSent(offsets);
+
+        listed.update(new FetchPartition().setFetchOffset(7));
+
+        assertThat(listed.wasSent(offsets)).isEqualTo(kind == FetcherKind.CONSUMERS);
     }
 
     @Test
