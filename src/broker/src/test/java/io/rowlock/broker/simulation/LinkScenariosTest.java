@@ -202,6 +202,102 @@ class LinkScenariosTest {
     }
 
     @Test
+    void aFullDiskDoesNotTurnARepeatedSequenceIntoADuplicate() {
+        start();
+        first().write(1, PRODUCER, false);
+        advance(1);
+        leaderNode().fillDisk(0);
+        first().write(1, PRODUCER, false);
+        advance(3);
+        leaderNode().freeDiskSpace();
+        advance(10);
+
+        assertIsCopy();
+    }
+
+    @Test
+    void aLeaderThatLacksTheBatchAtItsLogStartCopiesThatBatch() {
+        start();
+        SimNode late = followerNode();
+        late.kill();
+        first().write(3, -1, false);
+        first().write(3, -1, false);
+        advance(8);
+        first().deleteBefore(4);
+        advance(2);
+
+        late.start();
+        while (cluster.view(late.id, 0) == null || cluster.view(late.id, 0).endOffset() != 4) {
+            world.scheduler.advance(Duration.ofNanos(100_000));
+        }
+        electUncleanly(late);
+
+        assertThat(problems()).isEmpty();
+        assertThat(leader().leaderLog().startOffset()).isEqualTo(4);
+        assertThat(leader().highWatermark()).isEqualTo(6);
+        assertIsCopy();
+    }
+
+    @Test
+    void recordsThatCannotBeVerifiedAreDeletedBeforeOthersFollow() {
+        source.isOld = true;
+        start();
+        first().write(1, -1, false);
+        first().write(1, -1, false);
+        advance(2);
+
+        first().truncate(1, false);
+        first().write(1, -1, false);
+        first().write(2, -1, false);
+        first().deleteBefore(3);
+        LinkInvariants invariants = new LinkInvariants(cluster, source);
+        for (int millis = 0; millis < 5_000; millis++) {
+            world.scheduler.advance(Duration.ofMillis(1));
+            invariants.check();
+        }
+
+        assertThat(leader().highWatermark()).isEqualTo(4);
+    }
+
+    @Test
+    void withoutTopicIdsALowerEpochStopsTheCopyOnlyIfItLasts() {
+        source.isOld = true;
+        first().elect(1);
+        start();
+        first().write(2, -1, false);
+        advance(2);
+
+        source.createTopic(source.topic, cluster.topic.partitions(), 0);
+        advance(20);
+        assertThat(problems()).noneMatch(problem -> problem.contains("Delete the topic"));
+        advance(30);
+        assertThat(problems()).anyMatch(problem -> problem.contains("Delete the topic"));
+    }
+
+    @Test
+    void anUncleanLeaderWithALongerCopyWritesItsOwnBoundary() {
+        start();
+        SimNode ahead = leaderNode();
+        List<SimNode> others =
+                cluster.nodes.stream().filter(node -> node != ahead).toList();
+        others.forEach(node -> world.network.cut(ahead.machine(), node.machine()));
+        first().write(5, PRODUCER, true);
+        advance(1);
+        assertThat(leader().endOffset()).isEqualTo(5);
+        ahead.kill();
+        others.forEach(node -> source.setReachable(node, false));
+        others.forEach(node -> world.network.heal(ahead.machine(), node.machine()));
+        advance(10);
+        assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
+        assertThat(leader().endOffset()).isEqualTo(1);
+
+        electUncleanly(ahead);
+
+        assertThat(LinkInvariants.read(leader().leaderLog()).promoted()).isTrue();
+        assertThat(leader().lastStableOffset()).isEqualTo(7);
+    }
+
+    @Test
     void aThrottledLinkCopiesAtItsRate() {
         start();
         alter(
@@ -357,6 +453,26 @@ class LinkScenariosTest {
 
     private PartitionView leader() {
         return cluster.view(cluster.topicInfo().partitions().get(0).leader(), 0);
+    }
+
+    private SimNode leaderNode() {
+        return cluster.node(cluster.topicInfo().partitions().get(0).leader());
+    }
+
+    private SimNode followerNode() {
+        return cluster.node(leaderNode().id % cluster.nodes.size() + 1);
+    }
+
+    /** The other nodes are down until this one leads the first partition. */
+    private void electUncleanly(SimNode winner) {
+        cluster.nodes.forEach(SimNode::losePower);
+        winner.start();
+        advance(10);
+        cluster.electUncleanly(info -> info.index() == 0);
+        advance(1);
+        assertThat(leaderNode()).isSameAs(winner);
+        cluster.nodes.forEach(SimNode::start);
+        advance(15);
     }
 
     private void assertIsCopy() {

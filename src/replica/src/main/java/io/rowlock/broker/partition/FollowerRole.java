@@ -161,11 +161,7 @@ final class FollowerRole implements Role {
             runTruncation(
                     done,
                     "cannot restart the log at offset " + first.baseOffset(),
-                    current -> current.truncateFullyAndStartAt(
-                            first.baseOffset(),
-                            partition.settings().remote().tiered()
-                                    ? current.producers().snapshotBelow(first.baseOffset())
-                                    : null),
+                    current -> partition.restartAtBatch(current, first.baseOffset()),
                     () -> write(done, records, leaderOffsets),
                     records::release);
         } else if (first.baseOffset() < end || (!empty && first.firstEpoch() < written.epochOf(end - 1))) {

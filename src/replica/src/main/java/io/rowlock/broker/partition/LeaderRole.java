@@ -1,6 +1,5 @@
 package io.rowlock.broker.partition;
 
-import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
@@ -12,12 +11,15 @@ import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.isr.IsrState;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.transaction.OpenTransaction;
+import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +40,6 @@ final class LeaderRole implements Role {
     private final PendingAppends appends;
     private final int epoch;
     private final long brokerEpoch;
-    private final long epochStartOffset;
     private final IsrState isr;
     private final FollowerStates followers;
     private final PendingDeleteRecords pendingDeletes = new PendingDeleteRecords();
@@ -47,6 +48,7 @@ final class LeaderRole implements Role {
     /** Null until the first transactional batch or marker. */
     private @Nullable LeaderTransactions transactions;
 
+    private long epochStartOffset;
     private PartitionInfo assignment;
     /** The topic's current {@code min.insync.replicas}, limited by {@link #minIsr(PartitionInfo, int)}. */
     private int minIsr;
@@ -54,6 +56,9 @@ final class LeaderRole implements Role {
      * The minimum ISR size in the partition's metadata. The store relies on it to decide which replicas may be elected.
      */
     private int committedMinIsr;
+
+    /** The ELR of the partition epoch that {@link #isr} has. */
+    private List<Integer> elr;
 
     private boolean ended;
 
@@ -86,6 +91,7 @@ final class LeaderRole implements Role {
         this.assignment = info;
         this.minIsr = minIsr(info, minInSyncReplicas);
         this.committedMinIsr = info.elr().minIsr();
+        this.elr = info.elr().replicas();
     }
 
     /**
@@ -103,6 +109,7 @@ final class LeaderRole implements Role {
     /** Publishes that the replica is the leader. */
     void begin() {
         publishInSyncFollowers();
+        publishElectable();
         published.publish(partition, view(log.snapshot(), published.get().highWatermark()));
         proposeIsr(caughtUpFollowers(), List.of());
         onLogAdvanced();
@@ -134,7 +141,7 @@ final class LeaderRole implements Role {
         String noSpaceMessage = log.reserveSpace(bytes);
         StageResult result = noSpaceMessage == null
                 ? log.stage(append.records(), epoch, append.origin())
-                : findDuplicateOrReject(append.records(), noSpaceMessage);
+                : findDuplicateOrReject(append, noSpaceMessage);
         if (noSpaceMessage == null && !(result instanceof StageResult.Staged)) {
             log.releaseSpace(bytes);
         }
@@ -182,9 +189,9 @@ final class LeaderRole implements Role {
                 .toList();
     }
 
-    private StageResult findDuplicateOrReject(ByteBuf batch, String reason) {
-        // A retry of a batch that is already in the log needs no space.
-        StageResult duplicate = log.findDuplicate(batch);
+    private StageResult findDuplicateOrReject(PartitionAppend append, String reason) {
+        // A retry of a batch that is already in the log needs no space. A link copies repeated sequences too.
+        StageResult duplicate = append.origin() == AppendOrigin.LINK ? null : log.findDuplicate(append.records());
         return duplicate == null ? new StageResult.Rejected(ErrorCode.KAFKA_STORAGE_ERROR, reason) : duplicate;
     }
 
@@ -305,6 +312,20 @@ final class LeaderRole implements Role {
                 log.lastStableOffset(highWatermark));
     }
 
+    /** See {@link LinkedLog#restartAtBatch}. Call it inside {@link LogMaintenance#runExclusively}. */
+    void restartAtBatch(long baseOffset) {
+        log.change("cannot restart the log at offset " + baseOffset, empty -> {
+            partition.restartAtBatch(empty, baseOffset);
+            empty.assignEpochStart(epoch, baseOffset);
+        });
+        if (log.isUsable()) {
+            long end = log.endOffset();
+            epochStartOffset = Math.min(epochStartOffset, end);
+            published.publish(
+                    partition, view(log.snapshot(), Math.min(published.get().highWatermark(), end)));
+        }
+    }
+
     /** Records a follower's fetch offset, which may advance the high watermark or add the follower to the ISR. */
     void onFollowerFetch(FollowerSession session, FollowerFetch fetch, long nowNanos) {
         int replicaId = session.nodeId();
@@ -404,6 +425,7 @@ final class LeaderRole implements Role {
 
     private void submit(IsrState.@Nullable Proposal proposal) {
         if (proposal != null) {
+            publishElectable();
             List<IsrChange.Member> members = proposal.members().stream()
                     .map(node -> new IsrChange.Member(
                             node,
@@ -435,6 +457,7 @@ final class LeaderRole implements Role {
             if (rejected.reason() == IsrChangeResult.Reason.INELIGIBLE) {
                 backOffAddedReplicas(change);
                 isr.onRejected(change.partitionEpoch(), responseLost);
+                publishElectable();
             }
         }
         updateIsrIfCurrent(now);
@@ -455,12 +478,19 @@ final class LeaderRole implements Role {
         if (isr.update(now.partitionEpoch(), now.inSyncReplicas())) {
             environment.metrics().recordIsrChange(before, isr.committedIsr().size());
             committedMinIsr = now.elr().minIsr();
+            elr = now.elr().replicas();
             publishInSyncFollowers();
+            publishElectable();
         }
     }
 
     private void publishInSyncFollowers() {
         published.setInSyncFollowers(followers.logStarts(isr.committedIsr()));
+    }
+
+    private void publishElectable() {
+        published.setElectable(
+                Stream.concat(isr.maximalIsr().stream(), elr.stream()).collect(Collectors.toUnmodifiableSet()));
     }
 
     private void backOffAddedReplicas(IsrChange change) {

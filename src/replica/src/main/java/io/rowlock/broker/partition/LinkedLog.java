@@ -49,16 +49,9 @@ public final class LinkedLog {
      */
     boolean isReadOnly() {
         LinkedTopic link = partition.settings().link();
-        if (link == null || boundary(link) != null) {
-            return false;
-        }
-        if (!link.state().isFinal()) {
-            return true;
-        }
-        // A replica that began behind the boundary never saw it. One that was elected uncleanly may end before it.
-        int index = partition.key().index();
-        return index < link.boundaries().size()
-                && log.endOffset() <= link.boundaries().get(index);
+        return link != null
+                && boundary(link) == null
+                && link.needsBoundary(partition.key().index(), log.startOffset());
     }
 
     private @Nullable LinkBoundary boundary(@Nullable LinkedTopic link) {
@@ -122,6 +115,31 @@ public final class LinkedLog {
                 },
                 reject);
         return result;
+    }
+
+    /**
+     * Restarts an empty log at the base offset of the source's batch that contains its start, so that it can take that batch. Does
+     * nothing if the leader or its log has changed.
+     *
+     * <p>The log start follows the source's, which may be inside a batch. A power loss or an unclean election can then leave the leader
+     * with that start, but without that batch.
+     */
+    public CompletionStage<Void> restartAtBatch(UUID copyId, int leaderEpoch, long baseOffset) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        partition.maintenance().runExclusively(() -> {
+            try {
+                LeaderRole leader = partition.writableLeader();
+                if (leader != null
+                        && leader.epoch() == leaderEpoch
+                        && isCopying(copyId)
+                        && log.startOffset() == log.endOffset()) {
+                    leader.restartAtBatch(baseOffset);
+                }
+            } finally {
+                done.complete(null);
+            }
+        });
+        return done;
     }
 
     private boolean isCopying(UUID copyId) {

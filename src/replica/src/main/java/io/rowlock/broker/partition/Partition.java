@@ -17,6 +17,7 @@ import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.protocol.ErrorCode;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,6 +151,14 @@ public final class Partition {
         return published.inSyncFollowers();
     }
 
+    /**
+     * Whether a replica may be in the ISR or the ELR, and so has every committed record. Any thread, after {@link #view} has shown this
+     * replica as the leader.
+     */
+    public boolean mayBeElected(int nodeId) {
+        return published.electable().contains(nodeId);
+    }
+
     /** Notifies {@code listener} of every later change that clients can see. Any thread. */
     public void subscribe(PartitionListener listener) {
         published.subscribe(listener);
@@ -238,6 +247,12 @@ public final class Partition {
                         && known.localStart() >= view.openLog().startOffset()
                 ? known
                 : null;
+    }
+
+    /** Restarts an empty log at the base offset of the batch that contains its start. A tiered log keeps its evicted producers. */
+    void restartAtBatch(PartitionLog empty, long baseOffset) throws IOException {
+        empty.truncateFullyAndStartAt(
+                baseOffset, settings.remote().tiered() ? empty.producers().snapshotBelow(baseOffset) : null);
     }
 
     /** Null unless the log is open. */

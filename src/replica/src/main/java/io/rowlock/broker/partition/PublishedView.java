@@ -6,6 +6,7 @@ import io.rowlock.log.PartitionLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ final class PublishedView {
     private final List<PartitionListener> writeListeners = new CopyOnWriteArrayList<>();
     private volatile PartitionView view = PartitionView.OPENING;
     private volatile Map<Integer, Long> inSyncFollowers = Map.of();
+    private volatile Set<Integer> electable = Set.of();
     private volatile @Nullable EvictedProducers evictedProducers;
 
     /** See {@link Partition#evictedProducers}. */
@@ -56,6 +58,15 @@ final class PublishedView {
 
     void setInSyncFollowers(Map<Integer, Long> logStarts) {
         inSyncFollowers = Map.copyOf(logStarts);
+    }
+
+    /** See {@link Partition#mayBeElected}. */
+    Set<Integer> electable() {
+        return electable;
+    }
+
+    void setElectable(Set<Integer> nodes) {
+        electable = nodes;
     }
 
     void subscribe(PartitionListener listener) {

@@ -131,6 +131,10 @@ final class ReplicaLog {
         return new LogSnapshot(requireOpen());
     }
 
+    long startOffset() {
+        return requireOpen().view().logStartOffset();
+    }
+
     /** The log end offset, without staged batches. */
     long endOffset() {
         return requireOpen().view().logEndOffset();

@@ -6,6 +6,7 @@ import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.isr.FollowerSession;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchRequest.FetchPartition;
@@ -25,6 +26,9 @@ final class FollowerAcks {
 
     /** An epoch that is newer than any leader's. */
     private static final int FUTURE_EPOCH = Integer.MAX_VALUE;
+
+    /** An offset that is below every log start. */
+    private static final long OUT_OF_RANGE = -1;
 
     private final ReplicaManager partitions;
 
@@ -52,12 +56,17 @@ final class FollowerAcks {
                         ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                         : view.checkLeader(requested.currentLeaderEpoch());
                 if (partition != null && view != null && error == ErrorCode.NONE && logMatches(view, requested)) {
-                    byOwner.computeIfAbsent(partition.owner(), owner -> new ArrayList<>())
-                            .add(new FollowerFetch(
-                                    partition,
-                                    requested.currentLeaderEpoch(),
-                                    requested.fetchOffset(),
-                                    requested.logStartOffset()));
+                    if (canCompare(view, requested) || partition.mayBeElected(session.nodeId())) {
+                        byOwner.computeIfAbsent(partition.owner(), owner -> new ArrayList<>())
+                                .add(new FollowerFetch(
+                                        partition,
+                                        requested.currentLeaderEpoch(),
+                                        requested.fetchOffset(),
+                                        requested.logStartOffset()));
+                    } else {
+                        // The follower then restarts its log at the leader's log start.
+                        requested.setFetchOffset(OUT_OF_RANGE);
+                    }
                 } else if (error != ErrorCode.NONE && error != ErrorCode.FENCED_LEADER_EPOCH) {
                     // This offset did not count. If this node becomes leader before it responds, the future epoch makes
                     // the follower fetch again.
@@ -84,6 +93,22 @@ final class FollowerAcks {
             }
         }
         byOwner.forEach((owner, left) -> owner.onFollowerLeft(session, left, host));
+    }
+
+    /**
+     * False if one of the logs has deleted the record before the fetch offset, and with it that record's epoch.
+     *
+     * <p>A follower that ends at the leader's log start may end with uncommitted records of a former leader, which would stay in its
+     * producer state. An empty follower that starts above it, and within this epoch, has missed an unclean election. It lacks the
+     * records that this leader has written below that offset.
+     */
+    private static boolean canCompare(PartitionView view, FetchPartition requested) {
+        LogSnapshot leader = view.leaderLog();
+        long offset = requested.fetchOffset();
+        int epoch = requested.lastFetchedEpoch();
+        return offset == leader.startOffset()
+                ? epoch < 0 || epoch == leader.epochOf(offset)
+                : epoch >= 0 || requested.logStartOffset() < offset || offset <= view.epochStartOffset();
     }
 
     private static boolean logMatches(PartitionView view, FetchPartition requested) {

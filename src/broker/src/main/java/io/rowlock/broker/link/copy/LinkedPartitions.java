@@ -14,6 +14,7 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.LinkedLog;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.replication.SerialExecutor;
 import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.ports.Scheduler;
@@ -126,10 +127,8 @@ public final class LinkedPartitions {
     }
 
     private static boolean mayLackBoundary(Partition partition, LinkedTopic link) {
-        int index = partition.key().index();
-        return !link.state().isFinal()
-                || (index < link.boundaries().size()
-                        && partition.view().endOffset() <= link.boundaries().get(index));
+        LogSnapshot log = partition.view().snapshot();
+        return log != null && link.needsBoundary(partition.key().index(), log.startOffset());
     }
 
     private void writeBoundary(Partition partition, LinkedTopic link) {

@@ -75,6 +75,7 @@ final class PartitionCopy {
     private final TombstoneDeadline tombstones;
 
     private Leader source = Leader.NONE;
+    private long sourceSinceNanos;
     private Step step = Step.BUSY;
 
     /** Raised at each restart, so that the results of earlier calls are dropped. */
@@ -164,6 +165,7 @@ final class PartitionCopy {
             stop(cause);
         } else if (!stale && !next.equals(source)) {
             source = next;
+            sourceSinceNanos = context.nowNanos();
             restart();
         } else if (source.broker() < 0) {
             restart();
@@ -247,9 +249,6 @@ final class PartitionCopy {
     void onEpochEnd(Result result) {
         if (result.error() != ErrorCode.NONE) {
             onError(result.error());
-        } else if (lastSourceEpoch > source.epoch() && !link.sourceTopicId().equals(SourceTopics.NO_ID)) {
-            context.markMetadataStale();
-            retry("the source names a leader from before the last copied record");
         } else if (result.epoch() == lastSourceEpoch && result.offset() >= end) {
             onVerified();
         } else {
@@ -260,10 +259,12 @@ final class PartitionCopy {
     void onLogStart(Result result) {
         if (result.error() != ErrorCode.NONE) {
             onError(result.error());
-        } else if (result.offset() > end || (result.offset() == end && !verified)) {
-            // Every local record is about to be deleted, so none can belong to another history.
+        } else if (result.offset() >= end && !verified) {
+            // The local records may belong to another history, and the source has deleted their offsets.
+            deleteRecords(this::restart);
+        } else if (result.offset() > end) {
             fetchOffset = result.offset();
-            onVerified();
+            step = Step.FETCH;
         } else {
             diverged();
         }
@@ -327,6 +328,13 @@ final class PartitionCopy {
         }
         if (batches == null) {
             recovered();
+        } else if (batches.baseOffset() < end && data.logStartOffset() >= end) {
+            // The source's log starts inside this batch, so this log must start with the batch too.
+            long baseOffset = batches.baseOffset();
+            deleteRecords(() -> then(
+                    partition.linkedLog().restartAtBatch(link.copyId(), leaderEpoch, baseOffset),
+                    done -> retry("the source's log starts inside the batch at offset " + baseOffset)));
+            return;
         } else if (batches.baseOffset() < end) {
             diverged();
         } else if (batches.thinned() && tombstones.hasPassed(context.nowMillis())) {
@@ -391,6 +399,19 @@ final class PartitionCopy {
      * are deleted first: that batch ends their open transactions, whose markers are gone, and would expose them as committed.
      */
     private void skipTo(long offset) {
+        deleteRecords(() -> {
+            ByteBuf gap = new LinkBoundary(LinkBoundary.GAP, end, offset - 1).toBatch(leaderEpoch, context.nowMillis());
+            CopyHistory unknown = new CopyHistory(-1, List.of(context.history().announce(leaderEpoch, end, -1)));
+            then(
+                    context.history().add(key, unknown),
+                    stored -> then(
+                            partition.linkedLog().append(link.copyId(), leaderEpoch, end, gap),
+                            result -> retry("the source has deleted the records before offset " + offset)));
+        });
+    }
+
+    /** Deletes all local records on the whole ISR. */
+    private void deleteRecords(Runnable next) {
         PartitionView view = partition.view();
         if (view.checkLeader(leaderEpoch) != ErrorCode.NONE || view.highWatermark() < end) {
             retry("the copy's last records are not committed yet");
@@ -400,17 +421,11 @@ final class PartitionCopy {
         announced = null;
         LinkEnvironment node = context.environment();
         then(node.logStarts().deleteRecords(partition, view.leaderLog(), end, node.pause(DELETE_TIMEOUT)), deleted -> {
-            if (deleted.error() != ErrorCode.NONE) {
+            if (deleted.error() == ErrorCode.NONE) {
+                next.run();
+            } else {
                 retry("cannot delete the records that the source has deleted: " + deleted.error());
-                return;
             }
-            ByteBuf gap = new LinkBoundary(LinkBoundary.GAP, end, offset - 1).toBatch(leaderEpoch, context.nowMillis());
-            CopyHistory unknown = new CopyHistory(-1, List.of(context.history().announce(leaderEpoch, end, -1)));
-            then(
-                    context.history().add(key, unknown),
-                    stored -> then(
-                            partition.linkedLog().append(link.copyId(), leaderEpoch, end, gap),
-                            result -> retry("the source has deleted the records before offset " + offset)));
         });
     }
 
@@ -473,7 +488,15 @@ final class PartitionCopy {
         then(context.environment().pause(RETRY_DELAY), done -> restart());
     }
 
+    /** A broker that is cut off from the source reports an old log. Without topic ids, its lower epoch may also be a new topic's. */
     private void diverged() {
+        boolean mayBeRecreated = link.sourceTopicId().equals(SourceTopics.NO_ID)
+                && context.nowNanos() - sourceSinceNanos > MISSING_NANOS_MAX;
+        if (lastSourceEpoch > source.epoch() && !mayBeRecreated) {
+            context.markMetadataStale();
+            retry("the source names a leader from before the last copied record");
+            return;
+        }
         stop("the source no longer has the record at offset " + (end - 1)
                 + " that was copied. It has truncated its log,"
                 + " as after an unclean election, or re-created the topic. "

@@ -99,6 +99,14 @@ public record LinkedTopic(
         return new LinkedTopic(link, copyId, sourceTopicId, next, copiedEnds, boundaries);
     }
 
+    /**
+     * Whether a replica's log must have the boundary before it accepts writes. One that starts above the boundary never saw it. One
+     * that was elected uncleanly may lack it, and end on either side of it.
+     */
+    public boolean needsBoundary(int index, long logStart) {
+        return !state.isFinal() || (index < boundaries.size() && logStart <= boundaries.get(index));
+    }
+
     /** Returns {@code configs} with this state, and without a seal. */
     public Map<String, String> addTo(Map<String, String> configs) {
         Map<String, String> next = new TreeMap<>(configs);
