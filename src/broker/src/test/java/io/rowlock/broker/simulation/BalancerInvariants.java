@@ -160,7 +160,7 @@ final class BalancerInvariants implements Invariant {
     /** Returns the first goal that is not reached, or nothing. */
     private String missing() {
         Collection<PartitionInfo> partitions = partitions(image).values();
-        if (cluster.isStoreRolledBack()) {
+        if (cluster.awaitsNewTimeline()) {
             return "a new timeline";
         }
         if (partitions.stream().anyMatch(each -> each.leader() == PartitionInfo.NO_LEADER)) {

@@ -39,7 +39,7 @@ final class LinkInvariants {
     void check() {
         for (SimNode node : cluster.nodes) {
             SimBrokerProcess run = node.run();
-            for (int index = 0; run != null && !node.isFailing() && index < committed.length; index++) {
+            for (int index = 0; run != null && index < committed.length; index++) {
                 Partition replica = run.replica(cluster.topic.id(), index);
                 if (replica != null) {
                     check(replica, index);
@@ -145,8 +145,7 @@ final class LinkInvariants {
             throw violation("the group has " + offset + ", but the source had " + commit);
         }
         for (int index = 0; index < committed.length; index++) {
-            if (committed[index] < commit.outputEnds().get(index)
-                    && cluster.nodes.stream().noneMatch(SimNode::isFailing)) {
+            if (committed[index] < commit.outputEnds().get(index)) {
                 throw violation(
                         "the group has " + commit + ", but partition " + index + " ends at " + committed[index]);
             }

@@ -84,6 +84,8 @@ public final class LinkSimulation extends SeededSimulation {
                                                     !retries || !kind.name().equals("store put back")),
                                     workload.faults(deletes, retries).stream())
                             .toList());
+            // The source's timestamps are from 1970, so retention would delete the copy after its promotion.
+            source.settings.put("retention.ms", "-1");
             source.link(1 + random.nextInt(2));
             cluster.nodes.forEach(SimNode::start);
             workload.start();
@@ -186,7 +188,7 @@ public final class LinkSimulation extends SeededSimulation {
 
         private boolean hasConverged() {
             return moved
-                    && !cluster.isStoreRolledBack()
+                    && !cluster.awaitsNewTimeline()
                     && cluster.image().topics().stream().noneMatch(topic -> LinkedTopic.isLinked(topic.configs()))
                     && IntStream.range(0, producers.size()).allMatch(index -> {
                         PartitionView view = leader(index);

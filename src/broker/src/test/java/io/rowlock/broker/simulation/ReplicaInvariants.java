@@ -15,8 +15,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +40,8 @@ final class ReplicaInvariants implements Invariant {
 
     private record Leadership(int partition, int epoch) {}
 
+    private record Replica(int partition, int node) {}
+
     private final SimWorld world;
     private final SimCluster cluster;
     private final TopicShape topic;
@@ -46,6 +50,9 @@ final class ReplicaInvariants implements Invariant {
     private final Map<SimBrokerProcess, Shown[]> shown = new HashMap<>();
     /** The batches below any high watermark, by base offset. */
     private final List<TreeMap<Long, byte[]>> agreed = new ArrayList<>();
+
+    /** The replicas that were off during an unclean election. They may have the lost records until they join the ISR. */
+    private final Set<Replica> missedElection = new HashSet<>();
 
     private final long[] agreedEnd;
     private @Nullable TopicInfo last;
@@ -84,6 +91,9 @@ final class ReplicaInvariants implements Invariant {
                 }
             }
         }
+        info.partitions()
+                .forEach(each ->
+                        each.inSyncReplicas().forEach(id -> missedElection.remove(new Replica(each.index(), id))));
         cluster.recordIsr();
         if (!cluster.isStoreRolledBack()) {
             info.partitions().forEach(each -> requireComplete(each));
@@ -95,6 +105,7 @@ final class ReplicaInvariants implements Invariant {
     public void reset(int partition) {
         agreed.get(partition).clear();
         agreedEnd[partition] = 0;
+        nodes.stream().filter(SimNode::isAbsent).forEach(node -> missedElection.add(new Replica(partition, node.id)));
         shown.values().forEach(all -> all[partition] = new Shown());
     }
 
@@ -162,7 +173,7 @@ final class ReplicaInvariants implements Invariant {
                     2, "partition " + partition + " on node " + node.id + " went back to epoch " + view.leaderEpoch());
         }
         before.epoch = view.leaderEpoch();
-        if (!cluster.isGivenUp(partition)) {
+        if (!cluster.isGivenUp(partition) && !missedElection.contains(new Replica(partition, node.id))) {
             checkBelowHighWatermark(node, partition, log, view, before);
         }
     }

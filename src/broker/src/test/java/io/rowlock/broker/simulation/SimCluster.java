@@ -17,6 +17,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.testkit.SimDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 final class SimCluster {
     private static final int PARTITIONS = 3;
 
+    /** Longer than any fault keeps a running node from the store. */
+    private static final long NOTICE_MILLIS = 10_000;
+
     final SimWorld world;
     final TopicShape topic;
     /** In the order of their ids, which begin at 1. */
@@ -45,6 +49,10 @@ final class SimCluster {
     private @Nullable TopicInfo last;
     private long lastVersion;
     private long oldUntil = -1;
+    private long restoredAtMillis;
+
+    /** The disks whose {@code metadata-seen} has a version that the store lacks after its last restore. */
+    private List<SimDisk> witnesses = List.of();
 
     SimCluster(SimWorld world, int nodeCount) {
         this.world = world;
@@ -155,6 +163,11 @@ final class SimCluster {
         List<TransactionSnapshot> transactions = world.groupStore.contents().transactions();
         restore.run();
         topicInfo();
+        restoredAtMillis = world.nowMillis();
+        witnesses = nodes.stream()
+                .filter(node -> node.seenVersion() > lastVersion)
+                .map(SimNode::disk)
+                .toList();
         // Transaction writes raise no version, but their lost marks start a new timeline too.
         boolean lostMarks = !transactions.equals(world.groupStore.contents().transactions());
         if (lostMarks) {
@@ -196,6 +209,13 @@ final class SimCluster {
     /** Whether the store was restored and no node has noticed yet, so that {@link #topicInfo} may be stale. */
     boolean isStoreRolledBack() {
         return lastVersion <= oldUntil;
+    }
+
+    /** Like {@link #isStoreRolledBack}, but false if no remaining node knows of the lost changes, so that none can notice. */
+    boolean awaitsNewTimeline() {
+        return isStoreRolledBack()
+                && (world.nowMillis() - restoredAtMillis < NOTICE_MILLIS
+                        || nodes.stream().anyMatch(node -> !node.isAbsent() && witnesses.contains(node.disk())));
     }
 
     /** Whether every node's {@code metadata-seen} has the latest version. */
