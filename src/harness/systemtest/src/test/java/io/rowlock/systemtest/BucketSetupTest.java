@@ -11,6 +11,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,19 +26,38 @@ class BucketSetupTest {
     @Test
     @Timeout(300)
     void aNodeServesWhileItsBucketIsUnreachable() {
-        Map<String, String> settings = Map.of(
-                PREFIX + "url", "s3://logs/production",
-                PREFIX + "endpoint", "http://127.0.0.1:" + FreePorts.take(),
-                PREFIX + "region", S3Server.REGION,
-                PREFIX + "access-key", S3Server.ACCESS_KEY,
-                PREFIX + "secret-key", S3Server.SECRET_KEY);
-        try (RowlockProcess node = TestServers.node("unreachable-bucket", settings)) {
+        try (RowlockProcess node = TestServers.node("unreachable-bucket", unreachableBucket())) {
             node.start();
             Wait.until("the node names the setting", () -> node.output().contains("Check " + PREFIX + "endpoint"));
             node.stop();
 
             assertThat(node.output()).doesNotContain(S3Server.ACCESS_KEY, S3Server.SECRET_KEY, "ERROR");
         }
+    }
+
+    @Test
+    @Timeout(300)
+    void theRootLevelDebugPrintsNoKey() {
+        Map<String, String> settings = new HashMap<>(unreachableBucket());
+        settings.put("quarkus.log.level", "DEBUG");
+        try (RowlockProcess node = TestServers.node("debugged-bucket", settings)) {
+            node.start();
+            Wait.until("the node has sent a request", () -> node.output().contains("Check " + PREFIX + "endpoint"));
+            node.stop();
+
+            assertThat(node.output())
+                    .contains("DEBUG")
+                    .doesNotContain(S3Server.ACCESS_KEY, S3Server.SECRET_KEY, "AWS4-HMAC");
+        }
+    }
+
+    private static Map<String, String> unreachableBucket() {
+        return Map.of(
+                PREFIX + "url", "s3://logs/production",
+                PREFIX + "endpoint", "http://127.0.0.1:" + FreePorts.take(),
+                PREFIX + "region", S3Server.REGION,
+                PREFIX + "access-key", S3Server.ACCESS_KEY,
+                PREFIX + "secret-key", S3Server.SECRET_KEY);
     }
 
     @Test
