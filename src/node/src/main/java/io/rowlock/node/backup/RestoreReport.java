@@ -115,10 +115,13 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
     private void printWarnings(MetadataImage metadata) {
         LinkDefinition.in(metadata).values().stream()
                 .filter(link -> link.mode().followsSource())
-                .forEach(link -> out.println("The link " + link.name() + " is paused."));
+                .forEach(
+                        link -> out.println("The link " + link.name() + " is paused. It still logs in to its source."));
         if (metadata.entries().get(AuthenticatingNodes.ANY)) {
             out.println(
-                    "The original authenticated its clients. ACLs apply only if the new nodes' listeners do so too.");
+                    "The original authenticated its clients. ACLs apply only once a node that does so too has started.");
+            out.println(
+                    "Users, passwords, ACLs and tokens are those of the backup. Repeat later revocations before clients connect.");
         }
         if (RestoredRights.areInDoubt(metadata.entries())) {
             out.println(

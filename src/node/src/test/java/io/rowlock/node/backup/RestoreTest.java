@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.MetadataEntries;
+import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.store.group.SavedOffset;
 import io.rowlock.testkit.MemoryObjectStore;
@@ -53,6 +55,15 @@ class RestoreTest {
                         "all on node 1. They move to the original nodes (1, 2, 3, 4)");
         assertThat(sample.store.keys()).isEqualTo(before);
         assertThat(target.keys()).isEmpty();
+    }
+
+    @Test
+    void theReportWarnsThatRevokedRightsReturn() throws Exception {
+        sample.entries = MetadataEntries.of(
+                Map.of(AuthenticatingNodes.ANY.name(), Map.of(AuthenticatingNodes.key(1), List.of("true"))));
+        sample.write(1, true);
+
+        assertThat(preview(options())).contains("Repeat later revocations", "ACLs apply only once");
     }
 
     @Test
