@@ -38,6 +38,8 @@ class ReleaseScriptTest {
         assertThat(scratch.resolve("rowlock-7.8.9-rc.1/docs/deploy/install.md"))
                 .content()
                 .contains("rowlock-7.8.9-rc.1.tar.gz");
+        assertThat(scratch.resolve("rowlock-7.8.9-rc.1/docs/manage/upgrade.md"))
+                .hasSameTextualContentAs(ProjectLayout.root().resolve("docs/manage/upgrade.md"));
         assertThat(scratch.resolve("rowlock-repository/io/rowlock/quarkus-rowlock/7.8.9-rc.1"))
                 .isDirectoryContaining("glob:**.jar");
         assertThat(terminal.run("sed -n 's/^COPY \\([^-].*\\) [^ ]*$/\\1/p' docker/Dockerfile | xargs ls -d"))
