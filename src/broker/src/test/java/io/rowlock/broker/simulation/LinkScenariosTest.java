@@ -298,6 +298,24 @@ class LinkScenariosTest {
     }
 
     @Test
+    void anUncleanLeaderWithAShorterCopyWritesItsBoundaryAtTheStoredOffset() {
+        start();
+        first().write(2, PRODUCER, true);
+        advance(1);
+        SimNode behind = cluster.node(3);
+        behind.kill();
+        first().write(5, -1, false);
+        advance(10);
+        assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
+        assertThat(leader().endOffset()).isEqualTo(9);
+
+        electUncleanly(behind);
+
+        assertThat(LinkInvariants.read(leader().leaderLog()).copiedEnd()).isEqualTo(2);
+        assertThat(leader().lastStableOffset()).isEqualTo(9);
+    }
+
+    @Test
     void aThrottledLinkCopiesAtItsRate() {
         start();
         alter(

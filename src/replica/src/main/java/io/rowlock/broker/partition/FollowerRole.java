@@ -279,8 +279,9 @@ final class FollowerRole implements Role {
                 done,
                 "cannot restart the log at offset " + logStart,
                 current -> {
+                    boolean hadRecords = log.startOffset() < log.endOffset();
                     current.truncateFullyAndStartAt(logStart, producerSnapshot);
-                    if (logStart < published.get().highWatermark()) {
+                    if (hadRecords && logStart < published.get().highWatermark()) {
                         logDataLoss(logStart);
                     }
                 },

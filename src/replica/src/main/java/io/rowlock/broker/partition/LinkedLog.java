@@ -181,6 +181,11 @@ public final class LinkedLog {
             marker.setPartitionLeaderEpoch(leaderEpoch);
             batches.add(marker.buffer());
         }
+        int index = partition.key().index();
+        if (index < link.boundaries().size()) {
+            // Otherwise a replica could start between this boundary and the stored one, and write another behind local records.
+            offset = Math.max(offset, link.boundaries().get(index));
+        }
         batches.add(new LinkBoundary(link.copyId(), log.endOffset(), offset).toBatch(leaderEpoch, now));
         ByteBuf all = Unpooled.copiedBuffer(batches.toArray(ByteBuf[]::new));
         return partition.stageNow(newAppend(all, PartitionAppend.ACKS_ALL, new CompletableFuture<>()))

@@ -56,17 +56,16 @@ final class FollowerAcks {
                         ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                         : view.checkLeader(requested.currentLeaderEpoch());
                 if (partition != null && view != null && error == ErrorCode.NONE && logMatches(view, requested)) {
-                    if (canCompare(view, requested) || partition.mayBeElected(session.nodeId())) {
-                        byOwner.computeIfAbsent(partition.owner(), owner -> new ArrayList<>())
-                                .add(new FollowerFetch(
-                                        partition,
-                                        requested.currentLeaderEpoch(),
-                                        requested.fetchOffset(),
-                                        requested.logStartOffset()));
-                    } else {
-                        // The follower then restarts its log at the leader's log start.
+                    if (!canCompare(view, requested) && !partition.mayBeElected(session.nodeId())) {
+                        // This withdraws its earlier acknowledgements, and makes it restart at the leader's log start.
                         requested.setFetchOffset(OUT_OF_RANGE);
                     }
+                    byOwner.computeIfAbsent(partition.owner(), owner -> new ArrayList<>())
+                            .add(new FollowerFetch(
+                                    partition,
+                                    requested.currentLeaderEpoch(),
+                                    requested.fetchOffset(),
+                                    requested.logStartOffset()));
                 } else if (error != ErrorCode.NONE && error != ErrorCode.FENCED_LEADER_EPOCH) {
                     // This offset did not count. If this node becomes leader before it responds, the future epoch makes
                     // the follower fetch again.
@@ -99,8 +98,8 @@ final class FollowerAcks {
      * False if one of the logs has deleted the record before the fetch offset, and with it that record's epoch.
      *
      * <p>A follower that ends at the leader's log start may end with uncommitted records of a former leader, which would stay in its
-     * producer state. An empty follower that starts above it, and within this epoch, has missed an unclean election. It lacks the
-     * records that this leader has written below that offset.
+     * producer state. An empty follower that starts above it, and within this epoch, may have missed an unclean election. It then
+     * lacks the records that this leader has written below that offset.
      */
     private static boolean canCompare(PartitionView view, FetchPartition requested) {
         LogSnapshot leader = view.leaderLog();
