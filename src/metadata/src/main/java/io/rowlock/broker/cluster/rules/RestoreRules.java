@@ -97,7 +97,7 @@ public final class RestoreRules {
         tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
         EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
         long assignmentsKnownUntil = check.assignmentsKnownUntil(image);
-        retireProducerIds(node);
+        retireProducerIds(node, check.lostTimelines(seen));
         tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));
         if (!all.isEmpty() && seen.version() > assignmentsKnownUntil) {
             searchDirectories(tx, node, all);
@@ -105,11 +105,13 @@ public final class RestoreRules {
         return nameTaken;
     }
 
-    /** The node may know a higher floor than the store, if the same backup was restored before. */
-    private void retireProducerIds(LastSeenMetadata node) {
+    /** If the same backup was restored before, the lost timelines had higher floors. A node that has restarted may know only their number. */
+    private void retireProducerIds(LastSeenMetadata node, long lostTimelines) {
         long known = Math.max(
                 ProducerIdFloor.of(node.imageOrSnapshot()), node.sequences().floor());
-        long floor = Math.max(tx.read().nextProducerId(), known) + RollbackCheck.PRODUCER_IDS_MARGIN;
+        long estimated = tx.entries().get(ProducerIdFloor.STORED) + lostTimelines * RollbackCheck.PRODUCER_IDS_MARGIN;
+        long floor =
+                Math.max(tx.read().nextProducerId(), Math.max(known, estimated)) + RollbackCheck.PRODUCER_IDS_MARGIN;
         tx.add(new ProducerIdsAllocated(floor));
         ProducerIdFloor.set(tx.entries(), floor);
     }

@@ -65,6 +65,11 @@ public record RollbackCheck(
         return isBehind(image) && !image.hasEmptyIsr() ? image.version() : 0;
     }
 
+    /** How many timelines began in the lost changes, judging by the jumps of the version. */
+    public long lostTimelines(TimelinePosition seen) {
+        return Math.max(0, seen.version() - current.version() + MARGIN / 2) / MARGIN;
+    }
+
     /** The new timeline starts with the version after this one. */
     public long newTimelineBaseVersion(TimelinePosition seen) {
         return Math.max(seen.version(), current.version()) + MARGIN;

@@ -66,6 +66,25 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
+    void producerIdsAreNotGivenOutTwiceAfterTwoRestoresOfOneBackup() {
+        Node one = join(1);
+        one.create(1);
+        Runnable restore = backUp();
+        Runnable restoreAgain = backUp();
+        one.create(1);
+        one.look();
+        restore.run();
+        one.look();
+        long first = Wait.result(one.store.allocateProducerIds(1000));
+        one.look();
+
+        restoreAgain.run();
+        one.restart();
+
+        assertThat(Wait.result(one.store.allocateProducerIds(1))).isGreaterThanOrEqualTo(first + 1000);
+    }
+
+    @Test
     void aReaderOfTheOldTimelineGetsEverything() {
         Node one = join(1);
         one.create(1);
