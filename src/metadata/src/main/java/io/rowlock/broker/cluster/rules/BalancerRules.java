@@ -1,6 +1,7 @@
 package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.balance.BalancerChange;
+import io.rowlock.broker.cluster.balance.BalancerMove;
 import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.balance.MoveReason;
 import io.rowlock.broker.cluster.balance.Refusal;
@@ -47,7 +48,9 @@ final class BalancerRules {
         for (Map.Entry<PartitionId, BalancerChange.Step> step : change.steps().entrySet()) {
             StoredPartition row = rows.get(step.getKey());
             PartitionInfo next = row == null ? null : after(step.getValue(), row.info(), nodes);
-            if (next == null) {
+            if (row == null
+                    || next == null
+                    || hasReturned(change.next().latestMove(step.getKey()), row.info(), nodes)) {
                 return false;
             }
             changed.put(step.getKey(), next);
@@ -70,6 +73,14 @@ final class BalancerRules {
             return null;
         }
         return ReassignmentRules.after(new Reassignment(target, false), now, nodes);
+    }
+
+    /** Whether the node that a new move replaces as dead is active again. That changes no partition epoch until it joins the ISR. */
+    private static boolean hasReturned(@Nullable BalancerMove move, PartitionInfo now, Nodes nodes) {
+        return move != null
+                && move.reason() == MoveReason.DEAD_NODE
+                && !now.isReassigning()
+                && now.replicas().stream().allMatch(nodes::isActive);
     }
 
     private static void remove(MetadataTransaction tx, BalancerChange.Removal removal, Nodes nodes) {

@@ -26,6 +26,10 @@ public abstract class BalancerContract extends FeatureLevelsContract {
 
     /** Plans one move from the current state. */
     private BalancerChange move(PartitionId id, Integer... target) {
+        return move(MoveReason.DISK, id, target);
+    }
+
+    private BalancerChange move(MoveReason reason, PartitionId id, Integer... target) {
         MetadataImage image = image();
         BalancerState state = BalancerState.in(image);
         List<BalancerMove> moves = new ArrayList<>(state.moves());
@@ -36,7 +40,7 @@ public abstract class BalancerContract extends FeatureLevelsContract {
                 now(id).replicas(),
                 List.of(target),
                 7,
-                MoveReason.DISK,
+                reason,
                 "A reason.",
                 BalancerMove.State.RUNNING,
                 1,
@@ -92,6 +96,13 @@ public abstract class BalancerContract extends FeatureLevelsContract {
         assertThat(FeatureLevels.finalizedIn(image()).isEnabled(Feature.BALANCER))
                 .isTrue();
         assertThat(image().entries().get(BalancerState.ON_BY_DEFAULT)).isFalse();
+    }
+
+    @Test
+    void aNodeThatIsActiveIsNotReplacedAsDead() {
+        join(1, 2, 3);
+
+        assertRejected(epoch(1), move(MoveReason.DEAD_NODE, create(1, 2), 1, 3));
     }
 
     @Test
