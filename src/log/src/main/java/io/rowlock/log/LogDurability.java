@@ -108,6 +108,11 @@ public final class LogDurability {
         return sync.durableEndOffset();
     }
 
+    /** Whether the epoch file is current, so that recovery needs no batch to know the leader epochs. */
+    public boolean areEpochsDurable() {
+        return sync.areEpochsDurable();
+    }
+
     /** Whether {@link PartitionLog#close} has nothing left to sync. */
     public boolean isFullySynced() {
         return appender.nothingStaged() && sync.isFullySynced(contents.view().logEndOffset());

@@ -143,6 +143,12 @@ final class SyncState {
         epochAssigned = true;
     }
 
+    /** See {@link LogDurability#areEpochsDurable}. */
+    boolean areEpochsDurable() {
+        boolean beingWritten = captured.epochsChanged() || captured.epochsPostponed() || captured.epochAssigned();
+        return !epochsChanged && !epochsPostponed && !epochAssigned && !beingWritten;
+    }
+
     /** Whether the data and the indexes are durable, so that the next start scans nothing even without another sync. */
     boolean isFullySynced(long logEndOffset) {
         return !inFlight && recoveryPoint == logEndOffset && !epochsChanged && !epochsPostponed && unsynced.isEmpty();

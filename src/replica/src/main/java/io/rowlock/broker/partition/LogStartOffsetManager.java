@@ -60,7 +60,7 @@ public final class LogStartOffsetManager {
      * @param offset at most the high watermark
      */
     public CompletionStage<Void> raise(Partition partition, LogSnapshot log, long offset) {
-        return raise(new Request(partition, offset, log.truncationCount(), false, new CompletableFuture<>()));
+        return raise(new Request(partition, offset, log.truncationCount(), false, new CompletableFuture<>()), log);
     }
 
     /**
@@ -102,17 +102,45 @@ public final class LogStartOffsetManager {
 
     /** Like {@link #raise}, but also removes the active segment if {@code offset} is still the log end offset. */
     public CompletionStage<Void> dropSegmentsBefore(Partition partition, LogSnapshot log, long offset) {
-        return raise(new Request(partition, offset, log.truncationCount(), true, new CompletableFuture<>()));
+        return raise(new Request(partition, offset, log.truncationCount(), true, new CompletableFuture<>()), log);
     }
 
-    private CompletionStage<Void> raise(Request request) {
+    private CompletionStage<Void> raise(Request request, LogSnapshot log) {
+        Partition partition = request.partition();
+        if (request.offset() < log.endOffset()) {
+            submit(request);
+        } else {
+            partition.owner().execute(partition, () -> syncFirst(request));
+        }
+        return request.done();
+    }
+
+    /** Recovery rebuilds unsynced leader epochs from the batches. An emptied log has none, and would open with an older epoch. */
+    private void syncFirst(Request request) {
+        Partition partition = request.partition();
+        PartitionLog log = partition.openLog();
+        if (log == null
+                || log.durability().areEpochsDurable()
+                || log.durability().durableEndOffset() >= request.offset()) {
+            submit(request);
+            return;
+        }
+        partition.maintenance().checkpoint(checkpoint -> {
+            if (partition.openLog() == null) {
+                request.done().complete(null);
+            } else {
+                submit(request);
+            }
+        });
+    }
+
+    private void submit(Request request) {
         Partition partition = request.partition();
         if (partition.settings().remote().tiered()) {
             partition.owner().execute(partition, () -> saveProducersFirst(request));
         } else {
             batcher.add(request);
         }
-        return request.done();
     }
 
     /** Evicted records stay readable, so a retry of one of their batches must be recognized after a crash too. */

@@ -93,6 +93,29 @@ class RetentionTaskTest {
     }
 
     @Test
+    void anEmptiedLogKeepsItsLastEpochThroughACrash() throws IOException {
+        node.segmentBytes = 1 << 20;
+        node.retention = ONE_HOUR;
+        Partition partition = start();
+        append(partition, 1);
+        node.pass(SimulatedPartitions.CHECKPOINT_INTERVAL);
+        node.syncAll();
+        node.assign(SimulatedPartitions.topic("a", 1, 6));
+        append(partition, 1);
+
+        node.logStarts().dropSegmentsBefore(partition, log(partition), 2);
+        node.owner.runAll();
+        node.syncAll();
+        node.die(false);
+        node.start();
+
+        LogSnapshot reopened = log(node.assign(
+                SimulatedPartitions.topic("a", 1, new PartitionInfo(0, 2, 7, 0, List.of(1, 2), List.of(1, 2)))));
+        assertThat(reopened.startOffset()).isEqualTo(2);
+        assertThat(reopened.lastRecordEpoch()).isEqualTo(6);
+    }
+
+    @Test
     void expiredSegmentsLeaveTheLogAtOnceAndTheDiskLater() throws IOException {
         node.retention = ONE_HOUR;
         Partition partition = start();
@@ -124,6 +147,7 @@ class RetentionTaskTest {
         node.pass(Duration.ofMinutes(60));
         assertThat(log(partition).startOffset()).isZero();
         node.pass(SimulatedPartitions.RETENTION_INTERVAL);
+        node.syncAll();
         assertThat(log(partition).startOffset()).isEqualTo(1);
     }
 
@@ -238,6 +262,7 @@ class RetentionTaskTest {
 
     @Test
     void manyPartitionsAreCheckedInSeveralTasks() throws IOException {
+        node.policy = SimulatedPartitions.FSYNC;
         node.retention = ONE_HOUR;
         node.start();
         int count = RetentionTask.PARTITIONS_PER_TASK + 1;

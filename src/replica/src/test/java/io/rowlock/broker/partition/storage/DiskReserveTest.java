@@ -293,7 +293,7 @@ class DiskReserveTest {
         sim.start();
         TopicInfo topic = topic("t", 1, 0);
         Partition partition = sim.assign(topic);
-        sim.append(partition, ALL);
+        sim.append(partition, ALL, batch(2));
         sim.syncAll();
         sim.handOver(partition, ALL, batch(1));
         CompletionStage<Void> raised =
@@ -308,7 +308,7 @@ class DiskReserveTest {
     void aTaskThatWaitsForARollbackEndsWhenTheRollbackFails() throws IOException {
         sim.start();
         Partition partition = sim.assign(topic("t", 1, 0));
-        sim.append(partition, ALL);
+        sim.append(partition, ALL, batch(2));
         sim.syncAll();
         sim.handOver(partition, ALL, batch(1));
         CompletionStage<Void> raised =
