@@ -65,7 +65,12 @@ public final class BalancerSimulation extends SeededSimulation {
 
         simulation.run(Map.of(), invariants);
 
-        simulation.step(IDLE_PHASE);
+        // With a lost partition the run ends before the other partitions are balanced, and perhaps while a disk is
+        // still full.
+        boolean lost = cluster.image().topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(cluster::waitsForOperator);
+        simulation.step(IDLE_PHASE.multipliedBy(lost ? 3 : 1));
         List<BalancerMove> moves = BalancerState.in(cluster.image()).moves();
         simulation.step(IDLE_PHASE);
         if (!BalancerState.in(cluster.image()).moves().equals(moves)) {

@@ -104,7 +104,9 @@ final class TransactionHistory {
     /** Whether the transaction at this offset stays open after a restore, because another partition has no leader. */
     boolean waitsForEvidence(int partition, long firstOffset) {
         return cluster.world.restores.isListedAsWaiting(partition, firstOffset)
-                && cluster.topicInfo().partitions().stream().anyMatch(cluster::waitsForOperator);
+                && cluster.image().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(cluster::waitsForOperator);
     }
 
     /** Checks the final logs by their markers, without the broker's index of aborted transactions. */

@@ -183,7 +183,8 @@ public final class LinkedLog {
         }
         int index = partition.key().index();
         if (index < link.boundaries().size()) {
-            // Otherwise a replica could start between this boundary and the stored one, and write another behind local records.
+            // Otherwise a replica could start between this boundary and the stored one, and write another behind local
+            // records.
             offset = Math.max(offset, link.boundaries().get(index));
         }
         batches.add(new LinkBoundary(link.copyId(), log.endOffset(), offset).toBatch(leaderEpoch, now));
