@@ -61,6 +61,11 @@ final class StagedBatches {
 
     private Segment[] withClosed(Segment[] segments, ActiveSegment last, StagedGroup next, SyncState sync)
             throws IOException {
+        if (next.segment().baseOffset() - last.baseOffset() > Integer.MAX_VALUE) {
+            // A hole may follow, and recovery could not tell it from a lost tail.
+            last.file().sync();
+            disk.syncDirectory(directory);
+        }
         Segment segment = last.close();
         next.segment().initializeFiles();
         byte[] snapshot = next.producerSnapshot();

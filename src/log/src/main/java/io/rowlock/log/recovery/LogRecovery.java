@@ -197,11 +197,9 @@ public final class LogRecovery {
                 requireRecoveryPoint(loaded);
                 return loaded;
             }
-            // Above the recovery point, even such a hole may hide a lost tail.
             boolean gap = !isLast
                     && loaded.nextOffset() < bases.get(i + 1)
-                    && !(loaded.nextOffset() < trustedOffset
-                            && SegmentGaps.isIntended(loaded.nextOffset(), bases.get(i + 1)));
+                    && !SegmentGaps.isIntended(loaded.nextOffset(), bases.get(i + 1));
             if (gap && loaded.problem() == null && loaded.nextOffset() < trustedOffset) {
                 throw SegmentGaps.gap(directory, base, loaded.segment().size(), loaded.nextOffset(), bases.get(i + 1));
             }

@@ -30,7 +30,7 @@ public final class SegmentGaps {
         }
     }
 
-    /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. */
+    /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. It syncs the segment before it. */
     static boolean isIntended(long end, long nextBase) {
         return nextBase - end > Integer.MAX_VALUE;
     }

@@ -110,6 +110,30 @@ class FollowerOfCompactedLeaderTest {
     }
 
     @Test
+    void syncedRecordsAfterAWideHoleSurviveAboveTheRecoveryPoint() throws IOException {
+        long far = 3L * Integer.MAX_VALUE;
+        PartitionLog log = open(0);
+        log.appendAsFollower(at(far));
+        sync(log);
+        disk.losePower();
+
+        assertThat(open(0).view().logEndOffset()).isEqualTo(far + 1);
+    }
+
+    @Test
+    void aWideHoleHidesNoLostTail() throws IOException {
+        for (int run = 0; run < 20; run++) {
+            PartitionLog log = open(0);
+            long end = log.view().logEndOffset();
+            log.appendAsFollower(at(end));
+            log.appendAsFollower(at(end + 3L * Integer.MAX_VALUE));
+            disk.losePower();
+
+            assertThat(firstOffset(open(0), end)).isEqualTo(end);
+        }
+    }
+
+    @Test
     void aNewFollowerFarBelowItsLeadersFirstBatchTakesIt() throws IOException {
         long far = 3L * Integer.MAX_VALUE;
         PartitionLog log = open(0);
