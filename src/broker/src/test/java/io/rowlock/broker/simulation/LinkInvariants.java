@@ -145,11 +145,22 @@ final class LinkInvariants {
             throw violation("the group has " + offset + ", but the source had " + commit);
         }
         for (int index = 0; index < committed.length; index++) {
-            if (committed[index] < commit.outputEnds().get(index)) {
+            if (committed[index] < commit.outputEnds().get(index) && !mayBeUnverifiable(index)) {
                 throw violation(
                         "the group has " + commit + ", but partition " + index + " ends at " + committed[index]);
             }
         }
+    }
+
+    /** Whether the partition may have stopped, because it has lost its epochs and the source has compacted its last batch. */
+    private boolean mayBeUnverifiable(int index) {
+        return hasLostEpochs()
+                && source.logs().get(index).histories().get(0).stream()
+                        .anyMatch(batch -> batch.compacted && batch.header().nextOffset() >= committed[index]);
+    }
+
+    boolean hasLostEpochs() {
+        return cluster.world.events.of("stores put back") + cluster.world.events.of("unclean elections") > 0;
     }
 
     static AssertionError violation(String what) {

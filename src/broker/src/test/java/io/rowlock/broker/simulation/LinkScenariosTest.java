@@ -316,6 +316,18 @@ class LinkScenariosTest {
     }
 
     @Test
+    void aMissingTopicStopsTheCopyOnlyIfThatLasts() {
+        start();
+        source.hidden.add(source.topic);
+
+        world.scheduler.advance(Duration.ofMillis(1_500));
+        assertThat(status().topics().get(0).partitions().get(0).problem()).isNull();
+
+        advance(3);
+        assertThat(status().topics().get(0).partitions().get(0).problem()).contains("has deleted the topic");
+    }
+
+    @Test
     void aThrottledLinkCopiesAtItsRate() {
         start();
         alter(

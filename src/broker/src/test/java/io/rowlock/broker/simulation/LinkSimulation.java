@@ -166,8 +166,7 @@ public final class LinkSimulation extends SeededSimulation {
 
         /** Without its history, a copy cannot be verified against a source that has compacted its last batch. */
         private void requireReasonToStop(String message) {
-            boolean lostHistory = world.events.of("stores put back") + world.events.of("unclean elections") > 0;
-            if (!source.hasTruncated() && !(lostHistory && world.events.of("batches compacted in the source") > 0)) {
+            if (!source.hasTruncated() && !(invariants.hasLostEpochs() && world.events.of("batches compacted in the source") > 0)) {
                 throw LinkInvariants.violation("the link has stopped without a reason: " + message);
             }
         }

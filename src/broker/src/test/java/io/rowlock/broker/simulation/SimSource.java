@@ -13,7 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -37,6 +39,9 @@ final class SimSource {
 
     /** A commit's metadata is its index. */
     final List<Commit> commits = new ArrayList<>();
+
+    /** The topics that the brokers do not know. */
+    final Set<String> hidden = new TreeSet<>();
 
     /** Whether it is Kafka 2.4. Set it before {@link #link}. */
     boolean isOld;
@@ -116,6 +121,7 @@ final class SimSource {
         Map<String, List<View>> views = new TreeMap<>();
         topics.forEach((name, logs) ->
                 views.put(name, logs.stream().map(SimSourceLog::view).toList()));
+        views.keySet().removeAll(hidden);
         return views;
     }
 

@@ -51,6 +51,9 @@ final class PartitionCopy {
     /** A new leader's high watermark may trail its log for a while, so a missing record counts as truncated only after this time. */
     private static final long MISSING_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
+    /** A broker with outdated metadata does not know a new topic. Within this time, the link has queried other brokers too. */
+    private static final long TOPIC_MISSING_NANOS_MAX = Duration.ofSeconds(2).toNanos();
+
     /** What the copy needs next. */
     enum Step {
         /** Waits for the local log, for PostgreSQL, or for a retry. */
@@ -76,6 +79,8 @@ final class PartitionCopy {
 
     private Leader source = Leader.NONE;
     private long sourceSinceNanos;
+    private boolean topicMissing;
+    private long topicMissingSinceNanos;
     private Step step = Step.BUSY;
 
     /** Raised at each restart, so that the results of earlier calls are dropped. */
@@ -160,7 +165,13 @@ final class PartitionCopy {
         Leader next = topics.leader(id);
         // Without topic ids, a lower epoch may also belong to a new topic. The verification finds that out.
         boolean stale = next.epoch() < source.epoch() && !link.sourceTopicId().equals(SourceTopics.NO_ID);
-        if (cause != null) {
+        if (!topicMissing) {
+            topicMissingSinceNanos = context.nowNanos();
+        }
+        topicMissing = cause != null;
+        if (cause != null && context.nowNanos() - topicMissingSinceNanos < TOPIC_MISSING_NANOS_MAX) {
+            context.markMetadataStale();
+        } else if (cause != null) {
             source = Leader.NONE;
             stop(cause);
         } else if (!stale && !next.equals(source)) {
