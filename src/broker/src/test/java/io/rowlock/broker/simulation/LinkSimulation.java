@@ -166,7 +166,8 @@ public final class LinkSimulation extends SeededSimulation {
 
         /** Without its history, a copy cannot be verified against a source that has compacted its last batch. */
         private void requireReasonToStop(String message) {
-            if (!source.hasTruncated() && !(invariants.hasLostEpochs() && world.events.of("batches compacted in the source") > 0)) {
+            if (!source.hasTruncated()
+                    && !(invariants.hasLostEpochs() && world.events.of("batches compacted in the source") > 0)) {
                 throw LinkInvariants.violation("the link has stopped without a reason: " + message);
             }
         }

@@ -45,9 +45,6 @@ final class PartitionCopy {
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
     private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A failure is reported once it has lasted longer than an election does. */
-    private static final long REPORT_AFTER_NANOS = Duration.ofSeconds(5).toNanos();
-
     /** A new leader's high watermark may trail its log for a while, so a missing record counts as truncated only after this time. */
     private static final long MISSING_NANOS_MAX = Duration.ofSeconds(30).toNanos();
 
@@ -76,6 +73,7 @@ final class PartitionCopy {
     private final SourcePartition id;
     private final CopyHistory.Key key;
     private final TombstoneDeadline tombstones;
+    private final CopyProblem problem;
 
     private Leader source = Leader.NONE;
     private long sourceSinceNanos;
@@ -104,10 +102,6 @@ final class PartitionCopy {
     private boolean raisingStart;
     private boolean storingDeadline;
 
-    private @Nullable String problem;
-    private boolean needsOperator;
-    private long failingSinceNanos;
-
     PartitionCopy(CopyContext context, Partition partition, int leaderEpoch, LinkedTopic link) {
         this.context = context;
         this.partition = partition;
@@ -116,6 +110,7 @@ final class PartitionCopy {
         this.id = new SourcePartition(partition.key().topic(), partition.key().index());
         this.key = new CopyHistory.Key(link.copyId(), id.index());
         this.tombstones = new TombstoneDeadline(partition);
+        this.problem = new CopyProblem(context, link.link(), id);
     }
 
     boolean isFor(Partition replica, int epoch, LinkedTopic current) {
@@ -153,11 +148,7 @@ final class PartitionCopy {
     }
 
     void describe(LedPartition progress) {
-        boolean reported = needsOperator || context.nowNanos() - failingSinceNanos > REPORT_AFTER_NANOS;
-        progress.setVerified(verified)
-                .setSourceEpoch(source.epoch())
-                .setStopped(needsOperator)
-                .setProblem(reported ? problem : null);
+        problem.describe(progress.setVerified(verified).setSourceEpoch(source.epoch()));
     }
 
     void onMetadata(SourceTopics topics) {
@@ -338,7 +329,7 @@ final class PartitionCopy {
             return;
         }
         if (batches == null) {
-            recovered();
+            problem.clear();
         } else if (batches.baseOffset() < end && data.logStartOffset() >= end) {
             // The source's log starts inside this batch, so this log must start with the batch too.
             long baseOffset = batches.baseOffset();
@@ -398,7 +389,7 @@ final class PartitionCopy {
         then(outcome, result -> {
             if (result.error() == ErrorCode.NONE) {
                 context.onCopied(size);
-                recovered();
+                problem.clear();
             } else {
                 retry("cannot append: " + Objects.requireNonNullElse(result.message(), result.error()));
             }
@@ -522,22 +513,10 @@ final class PartitionCopy {
 
     /** Records a failure without changing the step. */
     void note(String cause, boolean operator) {
-        if (operator && !cause.equals(problem)) {
-            LOG.log(System.Logger.Level.WARNING, "Link {0} has stopped copying {1}: {2}", link.link(), id, cause);
-        }
-        if (problem == null) {
-            failingSinceNanos = context.nowNanos();
-        }
         // A lost connection must not hide why the copy has stopped.
         if (operator || step != Step.STOPPED) {
-            problem = cause;
-            needsOperator = operator;
+            problem.set(cause, operator);
         }
-    }
-
-    private void recovered() {
-        problem = null;
-        needsOperator = false;
     }
 
     /** Continues with the stage's result, unless the copy has started again meanwhile. */
