@@ -111,6 +111,11 @@ final class SegmentTruncator {
     Result truncate(LogView view, TruncationPoint at) throws IOException {
         TransactionIndexEntries aborted = AbortedTransactionSearch.entriesBelow(view, at.segment, at.offset);
         deleteFrom(view, at.segment + 1);
+        if (view.logEndOffset() - at.segmentBaseOffset > Integer.MAX_VALUE) {
+            // A segment behind a hole must not return after a power loss, because recovery would accept the missing
+            // tail.
+            disk.syncDirectory(directory);
+        }
         SegmentFile file = view.segmentFile(at.segment);
         file.markTruncatedAt(at.position);
         try (DiskFile writable = disk.openOrCreate(file.path())) {

@@ -199,7 +199,7 @@ public final class LogRecovery {
             }
             boolean gap = !isLast
                     && loaded.nextOffset() < bases.get(i + 1)
-                    && !SegmentGaps.isIntended(loaded.nextOffset(), bases.get(i + 1));
+                    && !SegmentGaps.isIntended(disk, directory, loaded.nextOffset(), bases.get(i + 1), trustedOffset);
             if (gap && loaded.problem() == null && loaded.nextOffset() < trustedOffset) {
                 throw SegmentGaps.gap(directory, base, loaded.segment().size(), loaded.nextOffset(), bases.get(i + 1));
             }

@@ -31,8 +31,22 @@ public final class SegmentGaps {
     }
 
     /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. It syncs the segment before it. */
-    static boolean isIntended(long end, long nextBase) {
+    private static boolean isIntended(long end, long nextBase) {
         return nextBase - end > Integer.MAX_VALUE;
+    }
+
+    /** Above the recovery point, the batch behind the hole must have survived too. The log would otherwise end without a batch. */
+    static boolean isIntended(Disk disk, Path directory, long end, long nextBase, long recoveryPoint)
+            throws IOException {
+        if (!isIntended(end, nextBase) || end < recoveryPoint) {
+            return isIntended(end, nextBase);
+        }
+        try (DiskFile file = disk.openForRead(LogFiles.log(directory, nextBase))) {
+            BatchScanner scanner = new BatchScanner(file, 0, (int) file.size(), RecordBatch.HEADER_BYTES);
+            return scanner.next()
+                    && scanner.batch().baseOffset() == nextBase
+                    && scanner.load().hasValidCrc();
+        }
     }
 
     private static void requireEnd(Disk disk, Path directory, long base, long nextBase, DiskFile file)

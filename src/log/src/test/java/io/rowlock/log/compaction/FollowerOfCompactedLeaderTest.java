@@ -129,7 +129,9 @@ class FollowerOfCompactedLeaderTest {
             log.appendAsFollower(at(end + 3L * Integer.MAX_VALUE));
             disk.losePower();
 
-            assertThat(firstOffset(open(0), end)).isEqualTo(end);
+            PartitionLog again = open(0);
+            assertThat(firstOffset(again, end)).isEqualTo(end);
+            assertThat(again.view().logEndOffset()).isIn(end + 1, end + 3L * Integer.MAX_VALUE + 1);
         }
     }
 
