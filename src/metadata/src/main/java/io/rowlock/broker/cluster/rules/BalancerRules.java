@@ -75,12 +75,12 @@ final class BalancerRules {
         return ReassignmentRules.after(new Reassignment(target, false), now, nodes);
     }
 
-    /** Whether the node that a new move replaces as dead is active again. That changes no partition epoch until it joins the ISR. */
+    /** Whether a node that a new move replaces as dead is active again. That changes no partition epoch until it joins the ISR. */
     private static boolean hasReturned(@Nullable BalancerMove move, PartitionInfo now, Nodes nodes) {
         return move != null
                 && move.reason() == MoveReason.DEAD_NODE
                 && !now.isReassigning()
-                && now.replicas().stream().allMatch(nodes::isActive);
+                && now.replicas().stream().anyMatch(id -> !move.to().contains(id) && nodes.isActive(id));
     }
 
     private static void remove(MetadataTransaction tx, BalancerChange.Removal removal, Nodes nodes) {
