@@ -298,21 +298,24 @@ class LinkScenariosTest {
     }
 
     @Test
-    void anUncleanLeaderWithAShorterCopyWritesItsBoundaryAtTheStoredOffset() {
+    void anUncleanLeaderWithAShorterCopyRepeatsItsBoundaryAtTheStoredOffset() {
         start();
-        first().write(2, PRODUCER, true);
+        first().write(2, -1, false);
         advance(1);
         SimNode behind = cluster.node(3);
         behind.kill();
         first().write(5, -1, false);
         advance(10);
         assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
-        assertThat(leader().endOffset()).isEqualTo(9);
+        assertThat(leader().endOffset()).isEqualTo(8);
 
         electUncleanly(behind);
 
         assertThat(LinkInvariants.read(leader().leaderLog()).copiedEnd()).isEqualTo(2);
-        assertThat(leader().lastStableOffset()).isEqualTo(9);
+        assertThat(leader().lastStableOffset()).isEqualTo(8);
+        assertThat(cluster.nodes)
+                .map(node -> cluster.view(node.id, 0).openLog().epochOf(2))
+                .containsOnly(leader().leaderEpoch());
     }
 
     @Test

@@ -181,13 +181,14 @@ public final class LinkedLog {
             marker.setPartitionLeaderEpoch(leaderEpoch);
             batches.add(marker.buffer());
         }
-        int index = partition.key().index();
-        if (index < link.boundaries().size()) {
-            // Otherwise a replica could start between this boundary and the stored one, and write another behind local
-            // records.
-            offset = Math.max(offset, link.boundaries().get(index));
-        }
         batches.add(new LinkBoundary(link.copyId(), log.endOffset(), offset).toBatch(leaderEpoch, now));
+        int index = partition.key().index();
+        long stored = index < link.boundaries().size() ? link.boundaries().get(index) : -1;
+        if (stored > offset) {
+            // Without the second boundary, a replica that starts between the two offsets would write one behind local
+            // records. Without the first, followers would start this epoch later than the leader.
+            batches.add(new LinkBoundary(link.copyId(), log.endOffset(), stored).toBatch(leaderEpoch, now));
+        }
         ByteBuf all = Unpooled.copiedBuffer(batches.toArray(ByteBuf[]::new));
         return partition.stageNow(newAppend(all, PartitionAppend.ACKS_ALL, new CompletableFuture<>()))
                 ? open.stream().map(ActiveProducer::producerId).toList()

@@ -161,7 +161,8 @@ final class PartitionCopy {
         }
         topicMissing = cause != null;
         if (cause != null && context.nowNanos() - topicMissingSinceNanos < TOPIC_MISSING_NANOS_MAX) {
-            context.markMetadataStale();
+            source = Leader.NONE;
+            restart();
         } else if (cause != null) {
             source = Leader.NONE;
             stop(cause);
