@@ -51,7 +51,7 @@ final class ReplicaInvariants implements Invariant {
     /** The batches below any high watermark, by base offset. */
     private final List<TreeMap<Long, byte[]>> agreed = new ArrayList<>();
 
-    /** The replicas that were off during an unclean election. They may have the lost records until they join the ISR. */
+    /** The logs that no node served after an unclean election. They may have the lost records until they join the ISR. */
     private final Set<Replica> missedElection = new HashSet<>();
 
     private final long[] agreedEnd;
@@ -105,7 +105,9 @@ final class ReplicaInvariants implements Invariant {
     public void reset(int partition) {
         agreed.get(partition).clear();
         agreedEnd[partition] = 0;
-        nodes.stream().filter(SimNode::isAbsent).forEach(node -> missedElection.add(new Replica(partition, node.id)));
+        nodes.stream()
+                .filter(node -> cluster.view(node.id, partition) == null)
+                .forEach(node -> missedElection.add(new Replica(partition, node.id)));
         shown.values().forEach(all -> all[partition] = new Shown());
     }
 
