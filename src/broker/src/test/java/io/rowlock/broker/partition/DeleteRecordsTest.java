@@ -69,6 +69,10 @@ class DeleteRecordsTest {
     private DeleteRecordsPartitionResult delete(String topic, long... offsets) {
         List<DeleteRecordsResponse> answers = ask(topic, offsets);
         node.owner.runAll();
+        if (answers.isEmpty()) {
+            // A log that loses all its records first syncs its leader epochs.
+            node.syncAll();
+        }
         return answerOf(answers);
     }
 
