@@ -322,7 +322,8 @@ final class FollowerRole implements Role {
                 boolean changed = log.change(what, change);
                 if (log.isUsable()) {
                     // Also without a change: retention and checkpoints ignore a view from before the attempt.
-                    publishView(Math.min(published.get().highWatermark(), log.endOffset()), true);
+                    long highWatermark = Math.min(published.get().highWatermark(), log.endOffset());
+                    publishView(Math.max(highWatermark, log.startOffset()), true);
                 }
                 if (changed) {
                     then.run();

@@ -509,6 +509,7 @@ class PartitionReplicasTest {
         assertThat(get(follower.followerLog().truncate(6, new EpochEnd(3, 1)))).isEqualTo(at(6, 1, 1));
         assertThat(get(follower.followerLog().truncateFullyAndStartAt(6, 7)))
                 .isEqualTo(new FollowResult.Continue(new FetchPosition(6, 7, -1, 7)));
+        assertThat(follower.view().highWatermark()).isEqualTo(7);
     }
 
     /** Another leader, elected without having been in sync, has the log cut while the disk is busy. */
