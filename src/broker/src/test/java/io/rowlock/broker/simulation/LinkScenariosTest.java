@@ -149,8 +149,9 @@ class LinkScenariosTest {
         assertThat(problems()).isEmpty();
     }
 
-    @Test
-    void aCopyThatHasLostItsEpochsStopsIfTheSourceLacksItsLastRecord() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aCopyThatHasLostItsEpochsStopsIfTheSourceLacksItsLastRecord(int count) {
         start();
         first().write(1, -1, false);
         first().write(1, -1, false);
@@ -163,8 +164,10 @@ class LinkScenariosTest {
                         .collect(Collectors.toSet())));
         advance(1);
 
-        first().truncate(1, false);
-        advance(35);
+        first().truncate(count, false);
+        advance(10);
+        assertThat(problems()).noneMatch(problem -> problem.contains("Delete the topic"));
+        advance(25);
 
         assertThat(problems()).singleElement().asString().contains("offset 1", "truncated", "Delete the topic");
     }

@@ -268,6 +268,10 @@ final class PartitionCopy {
         } else if (result.offset() > end) {
             fetchOffset = result.offset();
             step = Step.FETCH;
+        } else if (!verified && lastSourceEpoch < 0 && !hasSettledLeader()) {
+            // Without the epoch, only time tells a broker that is cut off from a truncation.
+            context.markMetadataStale();
+            retry("the source's log ends before the last copied record");
         } else {
             diverged();
         }
@@ -493,8 +497,7 @@ final class PartitionCopy {
 
     /** A broker that is cut off from the source reports an old log. Without topic ids, its lower epoch may also be a new topic's. */
     private void diverged() {
-        boolean mayBeRecreated = link.sourceTopicId().equals(SourceTopics.NO_ID)
-                && context.nowNanos() - sourceSinceNanos > MISSING_NANOS_MAX;
+        boolean mayBeRecreated = link.sourceTopicId().equals(SourceTopics.NO_ID) && hasSettledLeader();
         if (lastSourceEpoch > source.epoch() && !mayBeRecreated) {
             context.markMetadataStale();
             retry("the source names a leader from before the last copied record");
@@ -504,6 +507,10 @@ final class PartitionCopy {
                 + " that was copied. It has truncated its log,"
                 + " as after an unclean election, or re-created the topic. "
                 + SourceTopics.remedy(id.topic()));
+    }
+
+    private boolean hasSettledLeader() {
+        return context.nowNanos() - sourceSinceNanos > MISSING_NANOS_MAX;
     }
 
     private void stop(String cause) {
