@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * unless {@code rowlock.simulation.seeds} sets their number or {@code rowlock.simulation.seed} the first one.
  */
 class ClusterSimulationTest {
-    static final int DEFAULT_SEEDS = 200;
+    static final int DEFAULT_SEEDS = 300;
 
     private static final int SEEDS = Tier.choose(DEFAULT_SEEDS, 2_000);
     /** The minimum count of each event per 1,000 clusters, so that the run proves something. */

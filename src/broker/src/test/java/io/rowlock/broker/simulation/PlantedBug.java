@@ -88,7 +88,7 @@ enum PlantedBug {
                             + " || error == ErrorCode.NOT_LEADER_OR_FOLLOWER")),
     LATE_WRITE_AFTER_AN_ABORT(
             SeededTransactions.class,
-            171,
+            261,
             new Change(
                     "transaction.state.TransactionMachine",
                     "included ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE",
