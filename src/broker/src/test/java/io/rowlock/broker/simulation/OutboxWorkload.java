@@ -69,6 +69,9 @@ final class OutboxWorkload implements Invariant {
     /** For each partition, the row ids below its high watermark, by offset. */
     private final List<TreeMap<Long, Long>> seen = new ArrayList<>();
 
+    /** For each partition, the highest offset of a DeleteRecords request. */
+    private final Map<Integer, Long> deletedBefore = new HashMap<>();
+
     private final IntakeChecker intake;
     private final List<SimTable> tables;
 
@@ -194,6 +197,7 @@ final class OutboxWorkload implements Invariant {
             DeleteRecordsRequest.DeleteRecordsPartition upTo = new DeleteRecordsRequest.DeleteRecordsPartition()
                     .setPartitionIndex(partition)
                     .setOffset(view.highWatermark());
+            deletedBefore.merge(partition, upTo.offset(), Math::max);
             DeleteRecordsRequest request = new DeleteRecordsRequest()
                     .setTimeoutMs(1_000)
                     .setTopics(List.of(new DeleteRecordsRequest.DeleteRecordsTopic()
@@ -267,9 +271,12 @@ final class OutboxWorkload implements Invariant {
         if (deletesRecords && cluster.wasGivenUp(partition)) {
             return;
         }
-        long start = Objects.requireNonNull(cluster.view(info.leader(), partition))
+        long logStart = Objects.requireNonNull(cluster.view(info.leader(), partition))
                 .openLog()
                 .startOffset();
+        // A sink skips what its leader has deleted. If that leader fails before it responds, the next one may still
+        // have those records.
+        long start = Math.max(logStart, deletedBefore.getOrDefault(partition, 0L));
         for (SimTable table : tables) {
             table.check(
                     partition,
