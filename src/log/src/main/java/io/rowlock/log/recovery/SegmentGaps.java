@@ -30,12 +30,15 @@ public final class SegmentGaps {
         }
     }
 
-    /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. It syncs the segment before it. */
+    /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. */
     private static boolean isIntended(long end, long nextBase) {
         return nextBase - end > Integer.MAX_VALUE;
     }
 
-    /** Above the recovery point, the batch behind the hole must have survived too. The log would otherwise end without a batch. */
+    /**
+     * Whether recovery accepts this hole. The appender has synced the segment before it, so it hides no lost tail. Above the recovery
+     * point, the batch after the hole must have survived too, or the log would end without a batch.
+     */
     static boolean isIntended(Disk disk, Path directory, long end, long nextBase, long recoveryPoint)
             throws IOException {
         if (!isIntended(end, nextBase) || end < recoveryPoint) {

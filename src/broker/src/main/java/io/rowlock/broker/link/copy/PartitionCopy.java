@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies one partition for one local leader epoch. Confined to the link's executor.
  *
- * <p>It appends only after it has verified that the local log is a prefix of the source leader's. A leader never truncates its own log,
+ * <p>It appends only after it has verified that the local log is a prefix of the source leader's. A leader truncates only an empty log,
  * and requests name the source's leader epoch, so that result holds until the epoch changes. After any failure, it starts again from the
  * local log.
  */
