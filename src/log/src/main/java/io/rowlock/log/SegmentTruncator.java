@@ -3,6 +3,7 @@ package io.rowlock.log;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.log.recovery.SegmentLoader;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
@@ -111,7 +112,7 @@ final class SegmentTruncator {
     Result truncate(LogView view, TruncationPoint at) throws IOException {
         TransactionIndexEntries aborted = AbortedTransactionSearch.entriesBelow(view, at.segment, at.offset);
         deleteFrom(view, at.segment + 1);
-        if (view.logEndOffset() - at.segmentBaseOffset > Integer.MAX_VALUE) {
+        if (SegmentGaps.fitsHole(at.segmentBaseOffset, view.logEndOffset())) {
             // A segment behind a hole must not return after a power loss, because recovery would accept the missing
             // tail.
             disk.syncDirectory(directory);

@@ -2,6 +2,7 @@ package io.rowlock.log;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.producer.ProducerStateStore;
+import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
@@ -61,7 +62,7 @@ final class StagedBatches {
 
     private Segment[] withClosed(Segment[] segments, ActiveSegment last, StagedGroup next, SyncState sync)
             throws IOException {
-        if (next.segment().baseOffset() - last.baseOffset() > Integer.MAX_VALUE) {
+        if (SegmentGaps.fitsHole(last.baseOffset(), next.segment().baseOffset())) {
             // A hole may follow, and recovery could not tell it from a lost tail.
             last.file().sync();
             disk.syncDirectory(directory);

@@ -14,6 +14,9 @@ import java.nio.file.Path;
 /** Finds segments that were removed from the middle of a log. Each segment ends where the next begins, also after compaction. */
 public final class SegmentGaps {
 
+    /** The largest relative offset of a segment, less room for the offsets of the batch behind the hole. */
+    private static final long HOLE_WIDTH_MIN = Integer.MAX_VALUE - (1L << 27);
+
     private SegmentGaps() {}
 
     /**
@@ -30,24 +33,24 @@ public final class SegmentGaps {
         }
     }
 
-    /** Whether the appender has left this hole, because it is too wide for the relative offsets of one segment. */
-    private static boolean isIntended(long end, long nextBase) {
-        return nextBase - end > Integer.MAX_VALUE;
+    /** Whether the appender may leave a hole between these offsets, because one segment's relative offsets cannot span it. */
+    public static boolean fitsHole(long from, long to) {
+        return to - from > HOLE_WIDTH_MIN;
     }
 
     /**
      * Whether recovery accepts this hole. The appender has synced the segment before it, so it hides no lost tail. Above the recovery
-     * point, the batch after the hole must have survived too, or the log would end without a batch.
+     * point, a batch after the hole must have survived too, or the log would end without a batch. Compaction may have removed the first.
      */
     static boolean isIntended(Disk disk, Path directory, long end, long nextBase, long recoveryPoint)
             throws IOException {
-        if (!isIntended(end, nextBase) || end < recoveryPoint) {
-            return isIntended(end, nextBase);
+        if (!fitsHole(end, nextBase) || end < recoveryPoint) {
+            return fitsHole(end, nextBase);
         }
         try (DiskFile file = disk.openForRead(LogFiles.log(directory, nextBase))) {
             BatchScanner scanner = new BatchScanner(file, 0, (int) file.size(), RecordBatch.HEADER_BYTES);
             return scanner.next()
-                    && scanner.batch().baseOffset() == nextBase
+                    && scanner.batch().baseOffset() >= nextBase
                     && scanner.load().hasValidCrc();
         }
     }
@@ -55,7 +58,7 @@ public final class SegmentGaps {
     private static void requireEnd(Disk disk, Path directory, long base, long nextBase, DiskFile file)
             throws IOException {
         int size = (int) file.size();
-        if (size == 0 && !isIntended(base, nextBase)) {
+        if (size == 0 && !fitsHole(base, nextBase)) {
             throw gap(directory, base, size, base, nextBase);
         }
         int from;
@@ -67,7 +70,7 @@ public final class SegmentGaps {
         while (scanner.next()) {
             if (scanner.nextPosition() == size && scanner.batch().nextOffset() < nextBase) {
                 RecordBatch last = scanner.load();
-                if (last.baseOffset() >= base && last.hasValidCrc() && !isIntended(last.nextOffset(), nextBase)) {
+                if (last.baseOffset() >= base && last.hasValidCrc() && !fitsHole(last.nextOffset(), nextBase)) {
                     throw gap(directory, base, size, last.nextOffset(), nextBase);
                 }
             }

@@ -121,6 +121,44 @@ class FollowerOfCompactedLeaderTest {
     }
 
     @Test
+    void recordsAfterAWideHoleSurviveWhenCompactionHasRemovedItsFirstBatch() throws IOException {
+        long far = 3L * Integer.MAX_VALUE;
+        PartitionLog log = open(0);
+        for (long offset : new long[] {0, far, far + 1, far + 2, far + 3, far + 4, far + 5}) {
+            log.appendAsFollower(at(offset));
+        }
+        sync(log);
+        CompactionRun.begin(environment, log, 0, new CompactionConfig(0, 0, Long.MAX_VALUE, 1000), 1 << 20)
+                .runToEnd();
+        assertThat(firstOffset(log, far)).isGreaterThan(far);
+        disk.losePower();
+
+        assertThat(open(0).view().logEndOffset()).isEqualTo(far + 6);
+    }
+
+    @Test
+    void aHoleBeforeABatchThatStraddlesTheLimitIsNoDamage() throws IOException {
+        long end = 1;
+        ByteBuf straddling = Batches.plain(2, 1);
+        RecordBatch batch = new RecordBatch(straddling);
+        batch.setBaseOffset(end + Integer.MAX_VALUE);
+        batch.setPartitionLeaderEpoch(1);
+        PartitionLog log = open(0);
+        log.appendAsFollower(at(0));
+        log.appendAsFollower(straddling);
+        long logEnd = log.view().logEndOffset();
+        assertThat(log.view().segmentBaseOffset(1)).isEqualTo(end + Integer.MAX_VALUE);
+        sync(log);
+
+        for (long recoveryPoint : new long[] {0, logEnd}) {
+            disk.losePower();
+            PartitionLog again = open(recoveryPoint);
+            assertThat(again.view().logEndOffset()).isEqualTo(logEnd);
+            SegmentGaps.requireNone(disk, DIRECTORY, again.view());
+        }
+    }
+
+    @Test
     void aWideHoleHidesNoLostTail() throws IOException {
         for (int run = 0; run < 20; run++) {
             PartitionLog log = open(0);
