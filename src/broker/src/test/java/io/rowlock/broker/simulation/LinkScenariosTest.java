@@ -4,18 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
-import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
-import io.rowlock.broker.partition.PartitionView;
-import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.protocol.ApiKey;
-import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
@@ -26,39 +21,24 @@ import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.AlterLinkResponse;
-import io.rowlock.protocol.message.DescribeLinksRequest;
-import io.rowlock.protocol.message.DescribeLinksResponse;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
 import io.rowlock.protocol.record.RecordBatch;
-import io.rowlock.testkit.QuietLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Single events in the life of a link that take minutes, in a simulated cluster without faults. */
-class LinkScenariosTest {
+/** Single events in the life of a link that take minutes. */
+class LinkScenariosTest extends LinkScenario {
 
-    private static final long PRODUCER = 1;
-
-    private final QuietLog quiet = new QuietLog("io.rowlock");
-    private final SimWorld world = new SimWorld(1, Durability.FSYNC, Map.of(), true);
-    private final SimCluster cluster = new SimCluster(world, 3);
-    private final SimClient operator = new SimClient(world, "operator", 3, cluster.topic);
-    private final SimSource source = new SimSource(cluster, 0);
-
-    @AfterEach
-    void logAgain() {
-        quiet.close();
+    LinkScenariosTest() {
+        super(Map.of());
     }
 
     @Test
@@ -278,50 +258,6 @@ class LinkScenariosTest {
     }
 
     @Test
-    void anUncleanLeaderWithALongerCopyWritesItsOwnBoundary() {
-        start();
-        SimNode ahead = leaderNode();
-        List<SimNode> others =
-                cluster.nodes.stream().filter(node -> node != ahead).toList();
-        others.forEach(node -> world.network.cut(ahead.machine(), node.machine()));
-        first().write(5, PRODUCER, true);
-        advance(1);
-        assertThat(leader().endOffset()).isEqualTo(5);
-        ahead.kill();
-        others.forEach(node -> source.setReachable(node, false));
-        others.forEach(node -> world.network.heal(ahead.machine(), node.machine()));
-        advance(10);
-        assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
-        assertThat(leader().endOffset()).isEqualTo(1);
-
-        electUncleanly(ahead);
-
-        assertThat(LinkInvariants.read(leader().leaderLog()).promoted()).isTrue();
-        assertThat(leader().lastStableOffset()).isEqualTo(7);
-    }
-
-    @Test
-    void anUncleanLeaderWithAShorterCopyRepeatsItsBoundaryAtTheStoredOffset() {
-        start();
-        first().write(2, -1, false);
-        advance(1);
-        SimNode behind = cluster.node(3);
-        behind.kill();
-        first().write(5, -1, false);
-        advance(10);
-        assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
-        assertThat(leader().endOffset()).isEqualTo(8);
-
-        electUncleanly(behind);
-
-        assertThat(LinkInvariants.read(leader().leaderLog()).copiedEnd()).isEqualTo(2);
-        assertThat(leader().lastStableOffset()).isEqualTo(8);
-        assertThat(cluster.nodes)
-                .map(node -> cluster.view(node.id, 0).openLog().epochOf(2))
-                .containsOnly(leader().leaderEpoch());
-    }
-
-    @Test
     void aMissingTopicStopsTheCopyOnlyIfThatLasts() {
         start();
         source.hidden.add(source.topic);
@@ -451,109 +387,5 @@ class LinkScenariosTest {
                 new AlterLinkRequest().setOperation(LinkOperation.CREATE.code()).setName("new");
         assertThat(((AlterLinkResponse) call(ApiKey.ALTER_LINK, request)).errorCode())
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
-    }
-
-    private void start() {
-        source.link(2);
-        cluster.nodes.forEach(SimNode::start);
-        advance(5);
-    }
-
-    private MetadataImage image() {
-        return MetadataImage.EMPTY.apply(
-                world.store.changesSince(0).toCompletableFuture().join());
-    }
-
-    private void update(Consumer<EntryEditor> change) {
-        world.store
-                .updateEntries(entries -> {
-                    change.accept(entries);
-                    return true;
-                })
-                .toCompletableFuture()
-                .join();
-    }
-
-    private long groupOffset() {
-        return world.groupStore.contents().offsets().get(0).offset();
-    }
-
-    private void advance(int seconds) {
-        world.scheduler.advance(Duration.ofSeconds(seconds));
-        world.requireNoFailure();
-    }
-
-    private SimSourceLog first() {
-        return source.logs().get(0);
-    }
-
-    private PartitionView leader() {
-        return cluster.view(cluster.topicInfo().partitions().get(0).leader(), 0);
-    }
-
-    private SimNode leaderNode() {
-        return cluster.node(cluster.topicInfo().partitions().get(0).leader());
-    }
-
-    private SimNode followerNode() {
-        return cluster.node(leaderNode().id % cluster.nodes.size() + 1);
-    }
-
-    /** The other nodes are down until this one leads the first partition. */
-    private void electUncleanly(SimNode winner) {
-        cluster.nodes.forEach(SimNode::losePower);
-        winner.start();
-        advance(10);
-        cluster.electUncleanly(info -> info.index() == 0);
-        advance(1);
-        assertThat(leaderNode()).isSameAs(winner);
-        cluster.nodes.forEach(SimNode::start);
-        advance(15);
-    }
-
-    private void assertIsCopy() {
-        LinkInvariants.Copy copy = LinkInvariants.read(leader().leaderLog());
-        assertThat(copy.copiedEnd()).isEqualTo(first().end());
-        assertThat(LinkInvariants.isCopyOf(copy, first().histories().get(0))).isTrue();
-    }
-
-    private AlterLinkResponse alter(LinkOperation operation, LinkSetting... settings) {
-        AlterLinkResponse response = (AlterLinkResponse) call(
-                ApiKey.ALTER_LINK,
-                new AlterLinkRequest()
-                        .setOperation(operation.code())
-                        .setName(SimSource.LINK)
-                        .setSettings(List.of(settings)));
-        assertThat(response.errorCode()).as(response.errorMessage()).isZero();
-        return response;
-    }
-
-    private DescribedLink status() {
-        return ((DescribeLinksResponse) call(ApiKey.DESCRIBE_LINKS, new DescribeLinksRequest().setName(SimSource.LINK)))
-                .links()
-                .get(0);
-    }
-
-    private List<String> problems() {
-        return status().problems().stream()
-                .map(problem -> problem.subject() + ": " + problem.message())
-                .toList();
-    }
-
-    /** Of each topic's first partition. */
-    private Map<String, Long> copiedEnds() {
-        return status().topics().stream()
-                .collect(Collectors.toMap(
-                        topic -> topic.name(),
-                        topic -> topic.partitions().get(0).copiedEnd()));
-    }
-
-    private ApiMessage call(ApiKey api, ApiMessage request) {
-        CompletableFuture<ApiMessage> response = new CompletableFuture<>();
-        operator.ask(2, api, 0, request, response::complete);
-        while (!response.isDone()) {
-            world.scheduler.advance(Duration.ofMillis(20));
-        }
-        return Objects.requireNonNull(response.join(), "the request timed out");
     }
 }

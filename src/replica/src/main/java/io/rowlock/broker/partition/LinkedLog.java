@@ -50,8 +50,20 @@ public final class LinkedLog {
     boolean isReadOnly() {
         LinkedTopic link = partition.settings().link();
         return link != null
-                && boundary(link) == null
+                && lacksLastBoundary(link)
                 && link.needsBoundary(partition.key().index(), log.startOffset());
+    }
+
+    /** A log may end between the two boundaries that an uncleanly elected leader writes. */
+    private boolean lacksLastBoundary(LinkedTopic link) {
+        LinkBoundary last = boundary(link);
+        return last == null || (last.offset() < storedBoundary(link) && last.offset() + 1 == log.endOffset());
+    }
+
+    /** The boundary's offset in the metadata, or -1. */
+    private long storedBoundary(LinkedTopic link) {
+        int index = partition.key().index();
+        return index < link.boundaries().size() ? link.boundaries().get(index) : -1;
     }
 
     private @Nullable LinkBoundary boundary(@Nullable LinkedTopic link) {
@@ -151,7 +163,7 @@ public final class LinkedLog {
     }
 
     /**
-     * Aborts the open transactions and appends the boundary, if the topic has left the copying state and the log has none. Call it again
+     * Aborts the open transactions and appends the boundary, if the topic has left the copying state and the log lacks it. Call it again
      * until {@link #state} shows a boundary.
      *
      * @return the producers whose transactions it has aborted
@@ -181,13 +193,14 @@ public final class LinkedLog {
             marker.setPartitionLeaderEpoch(leaderEpoch);
             batches.add(marker.buffer());
         }
-        batches.add(new LinkBoundary(link.copyId(), log.endOffset(), offset).toBatch(leaderEpoch, now));
-        int index = partition.key().index();
-        long stored = index < link.boundaries().size() ? link.boundaries().get(index) : -1;
+        LinkBoundary earlier = boundary(link);
+        long copiedEnd = earlier == null ? log.endOffset() : earlier.copiedEnd();
+        batches.add(new LinkBoundary(link.copyId(), copiedEnd, offset).toBatch(leaderEpoch, now));
+        long stored = storedBoundary(link);
         if (stored > offset) {
             // Without the second boundary, a replica that starts between the two offsets would write one behind local
             // records. Without the first, followers would start this epoch later than the leader.
-            batches.add(new LinkBoundary(link.copyId(), log.endOffset(), stored).toBatch(leaderEpoch, now));
+            batches.add(new LinkBoundary(link.copyId(), copiedEnd, stored).toBatch(leaderEpoch, now));
         }
         ByteBuf all = Unpooled.copiedBuffer(batches.toArray(ByteBuf[]::new));
         return partition.stageNow(newAppend(all, PartitionAppend.ACKS_ALL, new CompletableFuture<>()))
