@@ -9,8 +9,10 @@ import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Checks invariant 13: a replica's log is one history of the source up to its boundary, and group offsets follow the records. */
@@ -29,6 +31,11 @@ final class LinkInvariants {
     private final long[] committed;
 
     private final Map<Partition, List<Long>> checked = new HashMap<>();
+
+    /** The log end offset of each replica when it last led. */
+    private final Map<Partition, Long> leaderEnds = new HashMap<>();
+
+    private final Set<Integer> unverifiable = new HashSet<>();
 
     LinkInvariants(SimCluster cluster, SimSource source) {
         this.cluster = cluster;
@@ -54,6 +61,9 @@ final class LinkInvariants {
         LogSnapshot log = view.snapshot();
         if (log == null) {
             return;
+        }
+        if (view.status() == PartitionView.Status.LEADING) {
+            leaderEnds.put(replica, log.endOffset());
         }
         List<Long> state = List.of(log.startOffset(), log.endOffset(), log.truncationCount(), view.highWatermark());
         if (state.equals(checked.put(replica, state))) {
@@ -152,11 +162,20 @@ final class LinkInvariants {
         }
     }
 
-    /** Whether the partition may have stopped, because it has lost its epochs and the source has compacted its last batch. */
+    /** Whether the partition may have stopped, because it has lost its epochs and the source has compacted a leader's last batch. */
     private boolean mayBeUnverifiable(int index) {
-        return hasLostEpochs()
-                && source.logs().get(index).histories().get(0).stream()
-                        .anyMatch(batch -> batch.compacted && batch.header().nextOffset() >= committed[index]);
+        if (hasLostEpochs()) {
+            List<Batch> history = source.logs().get(index).histories().get(0);
+            leaderEnds.forEach((leader, end) -> {
+                if (leader.key().index() == index
+                        && history.stream()
+                                .anyMatch(batch ->
+                                        batch.compacted && batch.header().nextOffset() == end)) {
+                    unverifiable.add(index);
+                }
+            });
+        }
+        return unverifiable.contains(index);
     }
 
     boolean hasLostEpochs() {

@@ -69,7 +69,7 @@ final class OutboxWorkload implements Invariant {
     /** For each partition, the row ids below its high watermark, by offset. */
     private final List<TreeMap<Long, Long>> seen = new ArrayList<>();
 
-    /** For each partition, the highest offset of a DeleteRecords request. */
+    /** For each partition, the highest log start offset that a replica has had. */
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
 
     private final IntakeChecker intake;
@@ -181,6 +181,7 @@ final class OutboxWorkload implements Invariant {
             return;
         }
         PartitionView view = replica.view();
+        deletedBefore.merge(partition, view.openLog().startOffset(), Math::max);
         TreeMap<Long, Long> known = seen.get(partition);
         long from = known.isEmpty() ? 0 : known.lastKey() + 1;
         read(view, from, known);
@@ -197,7 +198,6 @@ final class OutboxWorkload implements Invariant {
             DeleteRecordsRequest.DeleteRecordsPartition upTo = new DeleteRecordsRequest.DeleteRecordsPartition()
                     .setPartitionIndex(partition)
                     .setOffset(view.highWatermark());
-            deletedBefore.merge(partition, upTo.offset(), Math::max);
             DeleteRecordsRequest request = new DeleteRecordsRequest()
                     .setTimeoutMs(1_000)
                     .setTopics(List.of(new DeleteRecordsRequest.DeleteRecordsTopic()
