@@ -1,6 +1,7 @@
 package io.rowlock.log.check;
 
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -26,6 +27,7 @@ final class PartitionCheck {
     private final long recoveryPoint;
     private final long checkpointedStart;
     private final List<Finding> findings = new ArrayList<>();
+    private boolean swapping;
     private int snapshots;
     private int producers;
 
@@ -93,6 +95,7 @@ final class PartitionCheck {
         long first = segments.isEmpty() ? checkpointedStart : segments.get(0).baseOffset();
         long end =
                 segments.isEmpty() ? first : segments.get(segments.size() - 1).endOffset();
+        checkGaps(results);
         checkEndOffset(segments, end);
         return new PartitionReport(
                 partition,
@@ -107,6 +110,28 @@ final class PartitionCheck {
                 producers,
                 segments,
                 findings);
+    }
+
+    /** A damaged segment has no reliable end, and an interrupted compaction may have deleted segments. */
+    private void checkGaps(List<SegmentCheck.Result> results) {
+        for (int i = 0; i < results.size() - 1 && !swapping; i++) {
+            SegmentReport segment = results.get(i).report();
+            long end = segment.endOffset();
+            long next = results.get(i + 1).report().baseOffset();
+            Path file = LogFormats.file(directory, segment.baseOffset(), LogFormats.LOG);
+            if (end >= next
+                    || SegmentGaps.fitsHole(end, next)
+                    || results.get(i).findings().stream()
+                            .anyMatch(found -> found.file().equals(file))) {
+                continue;
+            }
+            String problem = "offsets " + end + " to " + (next - 1) + " are missing between this segment and the next";
+            findings.add(
+                    end < syncedOffset()
+                            ? Finding.damage(file, segment.bytes(), end, problem, SegmentCheck.RESTORE)
+                            : Finding.note(
+                                    file, segment.bytes(), end, problem + "; the next start truncates the log here"));
+        }
     }
 
     private void checkEndOffset(List<SegmentReport> segments, long end) {
@@ -194,6 +219,7 @@ final class PartitionCheck {
         } else if (name.endsWith(".deleted") || name.endsWith(".tmp") || name.equals(LogFormats.TRUNCATING)) {
             findings.add(Finding.note(file, -1, -1, "a leftover, which the next start removes"));
         } else if (name.endsWith(".cleaned") || name.endsWith(".swap")) {
+            swapping |= name.endsWith(".swap");
             findings.add(Finding.note(
                     file, -1, -1, "a compaction was interrupted; the next start completes it or rolls it back"));
         } else if (!isKnown(name)) {

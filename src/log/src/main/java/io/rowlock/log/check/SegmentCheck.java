@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Checks one segment and its indexes. Not thread-safe. */
 final class SegmentCheck {
 
-    private static final String RESTORE =
+    static final String RESTORE =
             "copy the directory; then restore it from a replica or a backup, or truncate the file at this position and remove all later segments, which loses all later records";
     private static final String REBUILD = "delete this file while the node is stopped: the next start rebuilds it";
 

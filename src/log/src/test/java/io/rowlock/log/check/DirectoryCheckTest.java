@@ -252,6 +252,17 @@ class DirectoryCheckTest {
     }
 
     @Test
+    void aMissingMiddleSegmentIsDamageOnlyIfItWasSynced() throws IOException {
+        write(true, true);
+        disk.deleteIfExists(MIDDLE);
+        assertDamaged(FIRST, 10L * BATCH, 10, "offsets 10 to 19 are missing");
+
+        write(false, false);
+        disk.deleteIfExists(MIDDLE);
+        assertNoted(FIRST, "offsets 10 to 19 are missing");
+    }
+
+    @Test
     void segmentsThatOverlapAreFound() throws IOException {
         write(true, false);
         disk.move(MIDDLE, DIRECTORY.resolve("00000000000000000009.log"));
