@@ -112,11 +112,6 @@ final class SegmentTruncator {
     Result truncate(LogView view, TruncationPoint at) throws IOException {
         TransactionIndexEntries aborted = AbortedTransactionSearch.entriesBelow(view, at.segment, at.offset);
         deleteFrom(view, at.segment + 1);
-        if (SegmentGaps.fitsHole(at.segmentBaseOffset, view.logEndOffset())) {
-            // A segment behind a hole must not return after a power loss, because recovery would accept the missing
-            // tail.
-            disk.syncDirectory(directory);
-        }
         SegmentFile file = view.segmentFile(at.segment);
         file.markTruncatedAt(at.position);
         try (DiskFile writable = disk.openOrCreate(file.path())) {
@@ -169,9 +164,10 @@ final class SegmentTruncator {
 
     /** Deletes from the last segment backwards, so that a crash leaves a shorter log and no gap. */
     private void deleteFrom(LogView view, int first) throws IOException {
+        long keptBase = view.segmentBaseOffset(Math.max(0, first - 1));
         for (int i = view.segmentCount() - 1; i >= first; i--) {
             view.segmentFile(i).retire();
-            LogRecovery.deleteSegment(disk, directory, view.segmentBaseOffset(i));
+            SegmentGaps.deleteLast(disk, directory, keptBase, view.segmentBaseOffset(i));
         }
     }
 }

@@ -62,13 +62,22 @@ final class StagedBatches {
 
     private Segment[] withClosed(Segment[] segments, ActiveSegment last, StagedGroup next, SyncState sync)
             throws IOException {
-        if (SegmentGaps.fitsHole(last.baseOffset(), next.segment().baseOffset())) {
+        boolean mayFollowHole =
+                SegmentGaps.fitsHole(last.baseOffset(), next.segment().baseOffset());
+        if (mayFollowHole) {
             // A hole may follow, and recovery could not tell it from a lost tail.
             last.file().sync();
+        }
+        // A new log's first segment has no durable name yet. Without it, the log would appear to start later.
+        if (mayFollowHole || last.baseOffset() == 0) {
             disk.syncDirectory(directory);
         }
         Segment segment = last.close();
         next.segment().initializeFiles();
+        if (mayFollowHole) {
+            // If only a later segment's name survived, this segment would vanish in the hole.
+            disk.syncDirectory(directory);
+        }
         byte[] snapshot = next.producerSnapshot();
         if (snapshot != null) {
             ProducerStateStore.writeSnapshot(disk, directory, next.segment().baseOffset(), snapshot);

@@ -29,7 +29,9 @@ public final class SegmentGroups {
         for (int first = 0; first < segments.size(); ) {
             long bytes = segments.get(first).bytes();
             int next = first + 1;
+            // A group must end with a batch, which tells recovery how far it reaches.
             while (next < segments.size()
+                    && segments.get(next).bytes() > 0
                     && bytes + segments.get(next).bytes() <= bytesMax
                     && segments.get(next).endOffset() - 1 - segments.get(first).baseOffset() <= Integer.MAX_VALUE) {
                 bytes += segments.get(next).bytes();

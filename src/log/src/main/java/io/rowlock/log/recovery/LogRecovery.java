@@ -197,14 +197,14 @@ public final class LogRecovery {
                 requireRecoveryPoint(loaded);
                 return loaded;
             }
+            List<Long> later = bases.subList(i + 1, bases.size());
             boolean gap = !isLast
                     && loaded.nextOffset() < bases.get(i + 1)
-                    && !SegmentGaps.isIntended(disk, directory, loaded.nextOffset(), bases.get(i + 1), trustedOffset);
+                    && !SegmentGaps.isIntended(disk, directory, loaded.nextOffset(), later, trustedOffset);
             if (gap && loaded.problem() == null && loaded.nextOffset() < trustedOffset) {
                 throw SegmentGaps.gap(directory, base, loaded.segment().size(), loaded.nextOffset(), bases.get(i + 1));
             }
             if (loaded.problem() != null || gap) {
-                List<Long> later = bases.subList(i + 1, bases.size());
                 requireCrashDamage(loaded);
                 truncate(loaded, later);
                 return loaded;
@@ -292,7 +292,7 @@ public final class LogRecovery {
         TruncationMarker.create(disk, directory);
         // Delete backwards, so that a crash leaves a shorter log and no gap.
         for (int i = later.size() - 1; i >= 0; i--) {
-            deleteSegment(later.get(i));
+            SegmentGaps.deleteLast(disk, directory, loaded.segment().baseOffset(), later.get(i));
         }
         DiskFile file = loaded.segment().file();
         LOG.log(

@@ -10,6 +10,7 @@ import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Finds segments that were removed from the middle of a log. Each segment ends where the next begins, also after compaction. */
 public final class SegmentGaps {
@@ -39,19 +40,43 @@ public final class SegmentGaps {
     }
 
     /**
-     * Whether recovery accepts this hole. The appender has synced the segment before it, so it hides no lost tail. Above the recovery
-     * point, a batch after the hole must have survived too, or the log would end without a batch. Compaction may have removed the first.
+     * Whether recovery accepts the hole after {@code end}. The appender has synced the segment before it, so it hides no lost tail.
+     * Above the recovery point, a batch after the hole must have survived too, or the log would end without a batch.
+     *
+     * @param later the base offsets of the segments after the hole
      */
-    static boolean isIntended(Disk disk, Path directory, long end, long nextBase, long recoveryPoint)
+    static boolean isIntended(Disk disk, Path directory, long end, List<Long> later, long recoveryPoint)
             throws IOException {
-        if (!fitsHole(end, nextBase) || end < recoveryPoint) {
-            return fitsHole(end, nextBase);
+        long from = end;
+        for (long base : later) {
+            if (!fitsHole(from, base) || from < recoveryPoint) {
+                return fitsHole(from, base);
+            }
+            try (DiskFile file = disk.openForRead(LogFiles.log(directory, base))) {
+                if (file.size() > 0) {
+                    // Compaction may have removed the batch at the base offset.
+                    BatchScanner scanner = new BatchScanner(file, 0, (int) file.size(), RecordBatch.HEADER_BYTES);
+                    return scanner.next()
+                            && scanner.batch().baseOffset() >= base
+                            && scanner.load().hasValidCrc();
+                }
+            }
+            // A truncation can leave an empty segment between two holes.
+            from = base;
         }
-        try (DiskFile file = disk.openForRead(LogFiles.log(directory, nextBase))) {
-            BatchScanner scanner = new BatchScanner(file, 0, (int) file.size(), RecordBatch.HEADER_BYTES);
-            return scanner.next()
-                    && scanner.batch().baseOffset() >= nextBase
-                    && scanner.load().hasValidCrc();
+        return false;
+    }
+
+    /**
+     * Deletes one segment of a truncation that proceeds backwards. If the segment could return behind a hole after a power loss, the
+     * deletion is synced, because recovery would not notice that the records before it are missing.
+     *
+     * @param keptBase the base offset of the last segment that stays, or of the first one if none stays
+     */
+    public static void deleteLast(Disk disk, Path directory, long keptBase, long base) throws IOException {
+        LogRecovery.deleteSegment(disk, directory, base);
+        if (fitsHole(keptBase, base)) {
+            disk.syncDirectory(directory);
         }
     }
 
