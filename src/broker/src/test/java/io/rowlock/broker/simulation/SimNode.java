@@ -140,6 +140,12 @@ final class SimNode {
 
     void freeDiskSpace() {
         disk.setCapacity(Long.MAX_VALUE);
+        if (run != null && disk.ranOutOfSpaceIn(SimBrokerProcess.DATA.resolve("journal"))) {
+            // A failed write turns the journal off, and the node's log asks for a restart.
+            world.events.count("restarts for a journal without space");
+            kill();
+            start();
+        }
     }
 
     /** Fails some writes and syncs, until the machine restarts or {@link #repairDisk} is called. */

@@ -28,6 +28,7 @@ public final class SimDisk implements Disk {
     private final SimRandom random;
     private final SimTree tree;
     private final Set<Path> locks = new HashSet<>();
+    private final Set<Path> outOfSpace = new HashSet<>();
     private final DiskEvents events = new DiskEvents();
     private final Map<Path, Long> bytesRead = new HashMap<>();
     private final SyncGate gate = new SyncGate();
@@ -104,6 +105,11 @@ public final class SimDisk implements Disk {
         return gate.hold(path);
     }
 
+    /** Whether the running process has had a write rejected for lack of space, to a file below this directory. */
+    public synchronized boolean ranOutOfSpaceIn(Path directory) {
+        return outOfSpace.stream().anyMatch(file -> file.startsWith(directory));
+    }
+
     /** The process dies: handles and locks are gone, everything that was written stays. Also restarts a machine that is down. */
     public synchronized void killProcess() {
         events.happened(DiskEvent.PROCESS_CRASH);
@@ -121,6 +127,7 @@ public final class SimDisk implements Disk {
     private void restart() {
         incarnation++;
         locks.clear();
+        outOfSpace.clear();
         down = false;
         operationsUntilCrash = Long.MAX_VALUE;
     }
@@ -369,7 +376,7 @@ public final class SimDisk implements Disk {
         return bytes;
     }
 
-    void write(SimNode.File file, int position, byte[] bytes) throws IOException {
+    void write(SimNode.File file, Path path, int position, byte[] bytes) throws IOException {
         if (!down && operationsUntilCrash == 1) {
             // The crash happens in this operation, which takes partial effect.
             file.write(position, Arrays.copyOf(bytes, random.nextInt(bytes.length + 1)));
@@ -381,6 +388,7 @@ public final class SimDisk implements Disk {
         if (growth > Math.max(0, room)) {
             int fits = (int) Math.max(0, bytes.length - (growth - Math.max(0, room)));
             file.write(position, Arrays.copyOf(bytes, fits));
+            outOfSpace.add(path);
             throw full();
         }
         if (chance(faults.failedWrites(), DiskEvent.FAILED_WRITE)) {

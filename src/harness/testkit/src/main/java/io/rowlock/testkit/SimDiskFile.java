@@ -54,7 +54,7 @@ final class SimDiskFile implements DiskFile {
                 buffer.get(bytes, filled, remaining);
                 filled += remaining;
             }
-            disk.write(file, Math.toIntExact(position), bytes);
+            disk.write(file, path, Math.toIntExact(position), bytes);
         }
     }
 
