@@ -120,6 +120,7 @@ final class PartitionCheck {
             long next = results.get(i + 1).report().baseOffset();
             Path file = LogFormats.file(directory, segment.baseOffset(), LogFormats.LOG);
             if (end >= next
+                    || next <= checkpointedStart
                     || SegmentGaps.fitsHole(end, next)
                     || results.get(i).findings().stream()
                             .anyMatch(found -> found.file().equals(file))) {

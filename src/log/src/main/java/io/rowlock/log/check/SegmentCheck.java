@@ -136,7 +136,9 @@ final class SegmentCheck {
         endOffset = batch.nextOffset();
         maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());
         latestEpoch = batch.partitionLeaderEpoch();
+        // The epoch file begins at the log start, and a segment may have batches below that.
         if (epochs != null
+                && epochs.epochOf(batch.baseOffset()) >= 0
                 && !epochMismatchReported
                 && batch.lastOffset() < syncedOffset
                 && latestEpoch >= 0

@@ -263,6 +263,25 @@ class DirectoryCheckTest {
     }
 
     @Test
+    void deletedRecordsAreNoDamage() throws IOException {
+        write(true, true);
+        LogDirectory directory = LogDirectory.open(new LogEnvironment(disk, clock, new SimRandom(1)), ROOT);
+        PartitionLog log = directory.openLog(PARTITION, TOPIC, CONFIG, new ProducerStateConfig(60_000, 10));
+        byte[] first = disk.readAll(FIRST);
+        log.cleanup().advanceLogStart(21);
+        log.close(true);
+        directory.writeCheckpoints(Map.of(PARTITION, Checkpoint.of(log, 0)));
+        directory.markCleanShutdown(3);
+        disk.killProcess();
+        assertThat(check().findings()).noneMatch(Finding::isDamage);
+
+        // A power loss has undone only the first deletion.
+        disk.replace(FIRST, first);
+        disk.deleteIfExists(MIDDLE);
+        assertThat(check().findings()).noneMatch(Finding::isDamage);
+    }
+
+    @Test
     void segmentsThatOverlapAreFound() throws IOException {
         write(true, false);
         disk.move(MIDDLE, DIRECTORY.resolve("00000000000000000009.log"));
