@@ -140,6 +140,10 @@ final class SegmentTruncator {
             segments.get(i).file().release();
             LogRecovery.deleteSegment(disk, directory, segments.get(i).baseOffset());
         }
+        if (!segments.isEmpty()) {
+            // A segment behind a hole must not return after the one before it has lost its tail.
+            disk.syncDirectory(directory);
+        }
     }
 
     /** Truncates the active segment's file to the size that {@code view} has. */

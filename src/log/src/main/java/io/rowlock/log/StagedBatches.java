@@ -68,8 +68,8 @@ final class StagedBatches {
             // A hole may follow, and recovery could not tell it from a lost tail.
             last.file().sync();
         }
-        // A new log's first segment has no durable name yet. Without it, the log would appear to start later.
-        if (mayFollowHole || last.baseOffset() == 0) {
+        // Before a new log's first sync, its first segment could vanish, and the log would appear to start later.
+        if (mayFollowHole || (last.baseOffset() == 0 && sync.durableEndOffset() == 0)) {
             disk.syncDirectory(directory);
         }
         Segment segment = last.close();
