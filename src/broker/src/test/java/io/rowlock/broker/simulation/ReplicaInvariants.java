@@ -55,6 +55,10 @@ final class ReplicaInvariants implements Invariant {
     private final Set<Replica> missedElection = new HashSet<>();
 
     private final long[] agreedEnd;
+
+    /** For each partition, where the replica that was compared first began. Another one may begin earlier. */
+    private final long[] agreedStart;
+
     private @Nullable TopicInfo last;
 
     ReplicaInvariants(SimCluster cluster) {
@@ -62,6 +66,7 @@ final class ReplicaInvariants implements Invariant {
         this.cluster = cluster;
         this.topic = cluster.topic;
         this.nodes = cluster.nodes;
+        this.agreedStart = new long[topic.partitions()];
         this.agreedEnd = new long[topic.partitions()];
         for (int i = 0; i < topic.partitions(); i++) {
             agreed.add(new TreeMap<>());
@@ -226,7 +231,12 @@ final class ReplicaInvariants implements Invariant {
     private void agree(SimNode node, int partition, long offset, long next, byte[] content) {
         TreeMap<Long, byte[]> batches = agreed.get(partition);
         byte[] known = batches.get(offset);
-        if (known == null && offset >= agreedEnd[partition]) {
+        if (batches.isEmpty()) {
+            agreedStart[partition] = offset;
+        }
+        if (known == null && next <= agreedStart[partition]) {
+            batches.put(offset, content);
+        } else if (known == null && offset >= agreedEnd[partition]) {
             batches.put(offset, content);
             agreedEnd[partition] = next;
         } else if (known == null || !Arrays.equals(known, content)) {
