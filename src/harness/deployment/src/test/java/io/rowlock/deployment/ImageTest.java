@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the image of {@code docker/Dockerfile} as an operator would. */
 @Timeout(3_600)
@@ -121,6 +122,22 @@ class ImageTest {
 
     private static String timeOf(String path) {
         return docker("exec", "served", "stat", "--format=%Y", path);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"256m", "512m", "3g"})
+    void aCommandStartsWithTheCacheInASmallContainer(String memory) {
+        String output = docker(
+                "run",
+                "--rm",
+                "--network=none",
+                "--memory=" + memory,
+                "--env=JDK_JAVA_OPTIONS=" + ONLY_WITH_THE_CACHE,
+                NodeImage.NAME,
+                "topic",
+                "--help");
+
+        assertThat(output).contains("create");
     }
 
     @Test
