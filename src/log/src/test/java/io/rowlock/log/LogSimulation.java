@@ -343,7 +343,7 @@ final class LogSimulation {
 
     /** Returns whether the log was truncated. A full disk may postpone that, and the log then continues unchanged. */
     private boolean truncateTo(long offset) throws IOException {
-        SimDisk full = sim.fault == SimulatedDiskFault.FULL && sim.random.chance(500) ? sim.disk : null;
+        SimDisk full = sim.fault == SimulatedDiskFault.FULL && sim.random.chance(900) ? sim.disk : null;
         if (full == null) {
             sim.log().truncateTo(offset);
             return true;
