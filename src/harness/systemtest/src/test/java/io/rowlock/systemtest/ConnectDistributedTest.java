@@ -96,6 +96,9 @@ class ConnectDistributedTest {
                 connectorsArePausedAskedAndRemoved(other);
             } catch (AssertionError | RuntimeException e) {
                 e.addSuppressed(new IllegalStateException(one + "\n" + other));
+                if (server.isAlive()) {
+                    files.forEach(file -> e.addSuppressed(new IllegalStateException(file.describe(server))));
+                }
                 throw e;
             }
         } finally {
@@ -163,7 +166,7 @@ class ConnectDistributedTest {
     private void oneTakesOverFromTheOther(ConnectWorker one, ConnectWorker other) {
         files.forEach(file -> file.append(1_000));
         other.kill();
-        files.forEach(file -> file.append(1_000));
+        files.forEach(file -> file.appendWithFiller(1_000));
         Wait.await("one worker has all tasks")
                 .pollInterval(ConnectWorker.PAUSE)
                 .until(() -> !statuses(one).contains(other.id()));

@@ -158,6 +158,18 @@ final class ConnectedFile {
         assertThat(found).isEqualTo(IntStream.range(0, lines).boxed().toList());
     }
 
+    /** Shows whether lines are missing before or after the topic. */
+    String describe(Brokers brokers) {
+        return "of " + lines + " lines of " + name + ", the topic lacks " + missing(committed(brokers))
+                + ", and the sink " + missing(found());
+    }
+
+    private String missing(List<Integer> present) {
+        TreeSet<Integer> missing = IntStream.range(0, lines).boxed().collect(Collectors.toCollection(TreeSet::new));
+        present.forEach(missing::remove);
+        return missing.isEmpty() ? "none" : missing.size() + " from " + missing.first() + " to " + missing.last();
+    }
+
     private List<Integer> committed(Brokers brokers) {
         return numbers(Clients.readAll(brokers, Clients.partitions(topic(), 1), Transactions.READ_COMMITTED).stream()
                 .map(record -> new String(record.value(), StandardCharsets.UTF_8))
