@@ -63,10 +63,12 @@ final class SimConsumer {
                                 .setCurrentLeaderEpoch(client.leaderEpoch(partition))
                                 .setFetchOffset(position)
                                 .setPartitionMaxBytes(PARTITION_BYTES)))));
-        client.ask(leader, ApiKey.FETCH, FETCH_VERSION, request, this::answered);
+        long offset = position;
+        client.ask(leader, ApiKey.FETCH, FETCH_VERSION, request, answer -> answered(offset, answer));
     }
 
-    private void answered(@Nullable ApiMessage answer) {
+    /** @param fetchOffset differs from the position after a {@link #reset} */
+    private void answered(long fetchOffset, @Nullable ApiMessage answer) {
         if (answer == null) {
             client.learn();
             client.later(AGAIN_MILLIS_MAX, this::fetch);
@@ -83,7 +85,7 @@ final class SimConsumer {
         } else {
             world.events.count("fetch: " + error);
             if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-                history.outOfRange(partition, position);
+                history.outOfRange(partition, fetchOffset);
                 position = 0;
             }
             client.learn();

@@ -146,6 +146,10 @@ final class SimSourceLog {
      */
     void truncate(int count, boolean retried) {
         int kept = Math.max(0, batches.size() - count);
+        // The elected replica's log ends with a batch that it has.
+        while (kept > 0 && batches.get(kept - 1).compacted) {
+            kept--;
+        }
         if (kept == batches.size() || batches.get(kept).header().baseOffset() < start) {
             return;
         }
