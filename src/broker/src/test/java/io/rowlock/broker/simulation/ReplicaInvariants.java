@@ -51,7 +51,7 @@ final class ReplicaInvariants implements Invariant {
     /** The batches below any high watermark, by base offset. */
     private final List<TreeMap<Long, byte[]>> agreed = new ArrayList<>();
 
-    /** The logs that no node served after an unclean election. They may have the lost records until they join the ISR. */
+    /** The logs that were closed or leaderless after an unclean election. They may have the lost records until they join the ISR. */
     private final Set<Replica> missedElection = new HashSet<>();
 
     private final long[] agreedEnd;
@@ -110,8 +110,9 @@ final class ReplicaInvariants implements Invariant {
     public void reset(int partition) {
         agreed.get(partition).clear();
         agreedEnd[partition] = 0;
+        boolean leaderless = cluster.topicInfo().partitions().get(partition).leader() == PartitionInfo.NO_LEADER;
         nodes.stream()
-                .filter(node -> cluster.view(node.id, partition) == null)
+                .filter(node -> leaderless || cluster.view(node.id, partition) == null)
                 .forEach(node -> missedElection.add(new Replica(partition, node.id)));
         shown.values().forEach(all -> all[partition] = new Shown());
     }
