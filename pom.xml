@@ -623,6 +623,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>api-of-18d862f0-is-kept</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${release.records}/18d862f0/api/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>

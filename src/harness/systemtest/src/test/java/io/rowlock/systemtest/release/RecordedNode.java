@@ -4,6 +4,7 @@ import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.Release;
 import java.io.IOException;
@@ -12,7 +13,9 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Today's node, not yet started, on a copy of the data directory that a release wrote. Its database is empty until it is loaded. */
 final class RecordedNode implements AutoCloseable {
@@ -20,6 +23,8 @@ final class RecordedNode implements AutoCloseable {
     private final PostgresServer postgres = PostgresServer.start(TestServers.freshHome("released-database"));
     private final RowlockProcess process =
             TestServers.node("released-data", postgres.access().nodeSettings());
+    private final Path volumes = TestServers.freshHome("released-volumes");
+    private @Nullable SampleLinks links;
 
     RecordedNode(Release release) {
         this.release = release;
@@ -34,7 +39,33 @@ final class RecordedNode implements AutoCloseable {
         unzip(release.file("node-data.zip"), process.dataDirectory());
         // Otherwise the machine that made the record would be the only one on which the page cache counts as intact.
         Files.writeString(process.dataDirectory().resolve("page-cache-id"), "before-a-reboot\n");
+        if (release.isAtLeast(Release.THIRD)) {
+            unzip(release.file("journal-data.zip"), volumes.resolve("journal"));
+            process.set(SampleJournal.DIRECTORY, volumes.resolve("journal").toString());
+            withBucket();
+        }
         return this;
+    }
+
+    /** Gives the node a copy of the release's bucket, and starts the source of the links that the backup has. */
+    RecordedNode withBucket() throws IOException {
+        unzip(release.file("bucket-data.zip"), bucketDirectory());
+        SampleBucket.nodeSettings(bucketDirectory()).forEach(process::set);
+        unzip(release.file("link-source-data.zip"), volumes.resolve("link-source"));
+        links = new SampleLinks(volumes.resolve("link-source"));
+        return this;
+    }
+
+    Path bucketDirectory() {
+        return volumes.resolve("bucket");
+    }
+
+    SampleBucket bucket() {
+        return new SampleBucket(process, postgres.access());
+    }
+
+    SampleLinks links() {
+        return Objects.requireNonNull(links, "the links' source has not started");
     }
 
     /** Loads the cluster's database and the application's, and gives the node the settings that the release ran with. */
@@ -42,7 +73,8 @@ final class RecordedNode implements AutoCloseable {
         if (release.isAtLeast(Release.SECOND)) {
             SampleOutbox.createRolesAndDatabase(postgres.access());
             load(applicationDatabase().owner(), "application-database.sql");
-            SampleState.nodeSettings(applicationDatabase()).forEach(process::set);
+            SampleState.nodeSettings().forEach(process::set);
+            SampleState.outboxSettings(applicationDatabase()).forEach(process::set);
         }
         load(postgres.access(), "database.sql");
         return this;
@@ -60,12 +92,13 @@ final class RecordedNode implements AutoCloseable {
         return SampleOutbox.applicationDatabase(postgres.access());
     }
 
-    /** The warnings and errors in the node's log, except one that only a busy machine causes. */
+    /** The warnings and errors in the node's log, except those that a busy machine or the sample's open transaction causes. */
     List<String> warnings() {
         return process.standardOutput()
                 .lines()
                 .filter(line -> line.contains(" WARN ") || line.contains(" ERROR "))
                 .filter(line -> !line.contains("Groups are still loading"))
+                .filter(line -> !line.contains("its upload is under way, or waits for an open transaction"))
                 .toList();
     }
 
@@ -87,5 +120,9 @@ final class RecordedNode implements AutoCloseable {
     public void close() {
         process.close();
         postgres.close();
+        if (links != null) {
+            links.close();
+        }
+        ServerProcess.deleteTree(volumes);
     }
 }

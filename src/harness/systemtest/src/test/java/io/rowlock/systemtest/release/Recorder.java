@@ -48,17 +48,25 @@ public final class Recorder {
             Files.write(out.resolve("command-names.txt"), CommandNames.of(node));
             List<String> requests = Files.readAllLines(out.resolve("registry-requests.txt"));
             Files.write(out.resolve("registry-responses.txt"), RegistryResponses.of(node, requests));
+        }
+        OutboxDatabase.run(database("postgres"), "CREATE DATABASE commands");
+        try (RowlockProcess node = node("commands", database("commands"))) {
+            Path files = Files.createDirectory(work.resolve("command-files"));
             List<String> commands = Files.readAllLines(out.resolve("commands.txt"));
-            Files.write(out.resolve("command-outputs.txt"), CommandOutputs.of(node, commands));
+            Files.write(
+                    out.resolve("command-outputs.txt"), CommandOutputs.of(node, database("commands"), commands, files));
         }
     }
 
     private void recordEmbeddedBroker() throws Exception {
-        try (EmbeddedBroker broker =
-                EmbeddedBroker.builder().dataDirectory(work.resolve("embedded")).start()) {
+        try (EmbeddedBroker broker = EmbeddedBroker.builder()
+                        .dataDirectory(work.resolve("embedded"))
+                        .start();
+                Admin admin = SampleData.admin(broker.bootstrapServers())) {
             String bootstrap = broker.bootstrapServers();
             SampleData.write(bootstrap);
             SampleState.write(bootstrap, work.resolve("embedded-streams"));
+            SampleTransactions.write(bootstrap, admin);
             Files.write(out.resolve("embedded-contents.txt"), BrokerContents.read(bootstrap));
         }
         // The embedded broker does not store which protocol a consumer group or a streams group used, so a restart
@@ -77,21 +85,43 @@ public final class Recorder {
         List<SampleOutbox> outboxes = List.of(
                 new SampleOutbox(application, "shop"),
                 new SampleOutbox(SampleOutbox.clusterDatabase(cluster), "cluster"));
-        try (RowlockProcess node = node("node", cluster);
+        List<SampleSchedule> schedules = List.of(
+                new SampleSchedule(application, "shop"),
+                new SampleSchedule(SampleOutbox.clusterDatabase(cluster), "cluster"));
+        try (SampleLinks links = new SampleLinks(work.resolve("link-source"));
+                RowlockProcess node = node("node", cluster);
                 Admin admin = SampleData.admin(node.bootstrap())) {
             OutboxDatabase.run(
                     application.owner(), node.run("sql-script").expectSuccess().out());
-            SampleState.nodeSettings(application).forEach(node::set);
+            SampleState.nodeSettings().forEach(node::set);
+            SampleState.outboxSettings(application).forEach(node::set);
+            SampleBucket.nodeSettings(work.resolve("bucket")).forEach(node::set);
+            node.set(SampleJournal.DIRECTORY, work.resolve("journal").toString());
+            node.setEnvironment("LD_PRELOAD", work.resolve("slow-sync.so").toString());
             node.start();
             String bootstrap = node.bootstrap();
             SampleData.write(bootstrap);
             SampleState.write(bootstrap, work.resolve("node-streams"));
-            new SampleGroups(bootstrap, work.resolve("node-streams")).joinMembers(admin);
             SampleSchemas schemas = new SampleSchemas(node);
             schemas.write();
             for (SampleOutbox outbox : outboxes) {
                 outbox.write(bootstrap, admin);
             }
+            for (SampleSchedule schedule : schedules) {
+                schedule.write(bootstrap, admin);
+            }
+            new SampleTables(application).write(bootstrap, admin);
+            links.write(node, admin, work);
+            SampleDeclarations.write(node, out.resolve("declarations.yaml"), work);
+            Files.write(out.resolve("delegation-token.txt"), SampleToken.write(SampleState.securedAddress(node)));
+            SampleBucket bucket = new SampleBucket(node, cluster);
+            bucket.write(admin);
+            new SampleGroups(bootstrap, work.resolve("node-streams")).joinMembers(admin);
+            // The open transaction holds the backup's group offsets back, so it begins after all others are there.
+            bucket.awaitBackup();
+            SampleTransactions.write(bootstrap, admin);
+
+            Files.write(out.resolve("node-views.txt"), ViewContents.read(SampleOutbox.clusterDatabase(cluster)));
             Files.write(out.resolve("node-contents.txt"), BrokerContents.read(bootstrap));
             Files.write(out.resolve("node-state.txt"), StateContents.read(bootstrap));
             Files.write(out.resolve("node-schemas.txt"), schemas.read());
@@ -101,13 +131,14 @@ public final class Recorder {
             for (SampleOutbox outbox : outboxes) {
                 outbox.writePendingRow();
             }
+            schedules.forEach(SampleSchedule::writeOverdueRecord);
         }
     }
 
     private RowlockProcess node(String name, PostgresAccess database) {
         RowlockProcess node = RowlockProcess.in(
                 work.resolve(name + "-process"),
-                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"),
+                List.of("-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
                 database.nodeSettings());
         Map.of("rowlock.data-dir", work.resolve(name).toString(), "quarkus.http.host", "127.0.0.1")
                 .forEach(node::set);

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that today's build opens the files and the database that each release wrote, finds the topics and offsets in them, and can
@@ -25,12 +26,21 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class ReleasedDataTest {
 
+    /** {@link ReleasedStateTest} makes the same checks for the releases in between. */
+    static List<Release> firstAndNewest() {
+        return List.of(Release.FIRST, Release.newest());
+    }
+
     @ParameterizedTest
-    @EnumSource(Release.class)
+    @MethodSource("firstAndNewest")
     void aNodeOpensTheDataDirectoryAndTheDatabase(Release release) throws Exception {
         try (RecordedNode node = new RecordedNode(release)) {
             node.withDirectory().withDatabases().process().start();
             assertWhole(node.process().bootstrap(), release.lines("node-contents.txt"));
+            if (release.isAtLeast(Release.THIRD)) {
+                SampleJournal.assertReplayed(node.process().bootstrap());
+                node.bucket().assertReadable();
+            }
             assertThat(node.warnings()).isEmpty();
         }
     }
@@ -56,6 +66,10 @@ class ReleasedDataTest {
                         .isEqualTo(withoutGroups(release.lines("node-state.txt")));
                 assertThat(new SampleSchemas(node).read()).isEqualTo(release.lines("node-schemas.txt"));
                 SampleJournal.assertReplayed(node.bootstrap());
+            }
+            if (release.isAtLeast(Release.THIRD)) {
+                recorded.bucket().assertReadable();
+                SampleLinks.assertOnlyPromotedTopicIsWritable(node.bootstrap());
             }
         }
     }
@@ -98,8 +112,8 @@ class ReleasedDataTest {
     @SafetyTier
     @Timeout(3600)
     void aNodeOpensTheDirectoryOfAKilledReleaseWithItsEmbeddedPostgres(Release release) throws Exception {
-        try (RowlockProcess node = RowlockProcess.in(
-                TestServers.freshHome("killed-release"), List.of("-Xmx256m", "-XX:TieredStopAtLevel=1"), Map.of())) {
+        try (RowlockProcess node =
+                RowlockProcess.in(TestServers.freshHome("killed-release"), TestServers.nodeOptions(), Map.of())) {
             node.useJar(ReleasedNode.jar(release));
             node.start();
             List<String> contents = SampleData.write(node.bootstrap());
@@ -113,7 +127,7 @@ class ReleasedDataTest {
         }
     }
 
-    private static void assertWhole(String bootstrap, List<String> contents) throws Exception {
+    static void assertWhole(String bootstrap, List<String> contents) throws Exception {
         assertThat(BrokerContents.read(bootstrap)).containsExactlyElementsOf(contents);
         try (Producer<String, String> producer = SampleData.producer(bootstrap, Map.of())) {
             var record =

@@ -13,6 +13,7 @@ import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.net.HttpURLConnection;
 import java.net.URL;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,10 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,9 +47,10 @@ class ReleasedNamesTest {
 
     /** These can be set only at run time, and are listed only while they are set. */
     private static final Map<String, String> RUN_TIME_SETTINGS =
-            Map.of("reassignment.throttled.rate", "1000000", "cordoned.node.ids", "2");
+            Map.of("reassignment.throttled.rate", "1000000", "cordoned.node.ids", "2", "retiring.node.ids", "3");
 
     private static final Map<String, String> BROKER_SETTINGS_WITHOUT_DEFAULT = Map.of(
+            BROKER + "balancer.enable", "false",
             BROKER + "log.flush.interval.ms", "9223372036854775807",
             BROKER + "log.retention.minutes", "10080",
             BROKER + "log.retention.ms", "604800000",
@@ -133,10 +138,12 @@ class ReleasedNamesTest {
                             new NewTopic("defaults-" + release, 1, (short) 1)))
                     .all()
                     .get();
-            for (String topic : List.of("all-set-" + release, "defaults-" + release)) {
-                Config config = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, topic));
-                settings.forEach((name, value) -> assertSetting(config, name, value));
-            }
+            Config allSet = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "all-set-" + release));
+            settings.forEach((name, value) -> assertSetting(allSet, name, value));
+            // Kafka lacks the settings of schema validation, so a topic lists them only while they are set.
+            settings.keySet().removeIf(name -> name.startsWith("confluent.") || name.endsWith(".schema.validation"));
+            Config defaults = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "defaults-" + release));
+            settings.forEach((name, value) -> assertSetting(defaults, name, value));
         }
     }
 
@@ -189,28 +196,34 @@ class ReleasedNamesTest {
         assertThat(SqlNames.of(application.owner())).containsAll(release.lines("application-sql-names.txt"));
     }
 
-    @ParameterizedTest
-    @MethodSource("sinceSecond")
-    void commandsKeepTheirOptions(Release release) {
-        assertThat(CommandNames.of(node)).containsAll(release.lines("command-names.txt"));
+    @Test
+    void commandsKeepTheirOptions() {
+        Set<String> names = CommandNames.of(node);
+        assertThat(sinceSecond())
+                .allSatisfy(release -> assertThat(names).containsAll(release.lines("command-names.txt")));
     }
 
-    @ParameterizedTest
-    @MethodSource("sinceSecond")
-    void registryRoutesKeepTheirStatusesAndFields(Release release) {
-        assertThat(RegistryResponses.of(node, release.lines("registry-requests.txt")))
-                .containsAll(release.lines("registry-responses.txt"));
+    /** The requests need an empty registry. Each release only appends some, so those of the newest cover all releases. */
+    @Test
+    void registryRoutesKeepTheirStatusesAndFields() {
+        List<String> requests = Release.newest().lines("registry-requests.txt");
+        List<String> responses = RegistryResponses.of(node, requests);
+        assertThat(sinceSecond()).allSatisfy(release -> {
+            assertThat(requests)
+                    .startsWith(release.lines("registry-requests.txt").toArray(String[]::new));
+            assertThat(responses).containsAll(release.lines("registry-responses.txt"));
+        });
     }
 
     /** Each command starts a JVM. */
     @ParameterizedTest
     @MethodSource("sinceSecond")
     @LongTier
-    void commandsKeepTheirExitCodesAndJsonFields(Release release) {
+    @Timeout(1800)
+    void commandsKeepTheirExitCodesAndJsonFields(Release release, @TempDir Path files) throws Exception {
         PostgresAccess database = OutboxDatabase.createEmpty(postgres.access(), "commands_" + release);
         try (RowlockProcess empty = TestServers.node("released-commands", database.nodeSettings())) {
-            empty.start();
-            assertThat(CommandOutputs.of(empty, release.lines("commands.txt")))
+            assertThat(CommandOutputs.of(empty, database, release.lines("commands.txt"), files))
                     .containsAll(release.lines("command-outputs.txt"));
         }
     }

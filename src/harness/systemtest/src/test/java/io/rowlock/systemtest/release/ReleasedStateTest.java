@@ -26,14 +26,21 @@ class ReleasedStateTest {
 
     @ParameterizedTest
     @MethodSource("releases")
-    void aNodeContinuesWhereTheKilledReleaseStopped(Release release, @TempDir Path streams) throws Exception {
+    void aNodeContinuesWhereTheKilledReleaseStopped(Release release, @TempDir Path streams, @TempDir Path files)
+            throws Exception {
         try (RecordedNode recorded = new RecordedNode(release)) {
             RowlockProcess node = recorded.withDirectory().withDatabases().process();
             SampleJournal.assertSegmentIsIncomplete(node);
+            boolean sinceThird = release.isAtLeast(Release.THIRD);
+            if (sinceThird) {
+                assertThat(SampleJournal.hasOverlappingGroup(node)).isTrue();
+                recorded.bucket().assertEvictedTo(recorded.bucketDirectory());
+            }
             node.start();
             String bootstrap = node.bootstrap();
 
             SampleJournal.assertReplayed(bootstrap);
+            ReleasedDataTest.assertWhole(bootstrap, release.lines("node-contents.txt"));
             assertThat(StateContents.read(bootstrap)).containsExactlyElementsOf(release.lines("node-state.txt"));
             SampleSchemas schemas = new SampleSchemas(node);
             assertThat(schemas.read()).containsExactlyElementsOf(release.lines("node-schemas.txt"));
@@ -44,10 +51,32 @@ class ReleasedStateTest {
             SampleOutbox cluster = new SampleOutbox(recorded.clusterDatabase(), "cluster");
             cluster.assertRelayedOnce(bootstrap);
             cluster.assertPositionAdvances();
+            if (sinceThird) {
+                assertStateOfThirdReleaseContinues(recorded, release, files);
+            }
             assertWorksBeforeAndAfterItsUpgrade(recorded.applicationDatabase(), release, bootstrap);
             assertThat(recorded.warnings()).isEmpty();
-            SampleRights.assertEnforced("127.0.0.1:" + node.setting(SampleState.SECURED_PORT));
+            SampleRights.assertEnforced(SampleState.securedAddress(node));
+            if (sinceThird) {
+                node.kill();
+                recorded.bucket().assertUndamaged(recorded.bucketDirectory());
+            }
         }
+    }
+
+    private static void assertStateOfThirdReleaseContinues(RecordedNode recorded, Release release, Path files)
+            throws Exception {
+        RowlockProcess node = recorded.process();
+        assertThat(ViewContents.read(recorded.clusterDatabase()))
+                .containsExactlyElementsOf(release.lines("node-views.txt"));
+        recorded.bucket().assertReadable();
+        recorded.bucket().assertBackupContinues();
+        recorded.links().assertLinksContinue(node.bootstrap());
+        new SampleSchedule(recorded.clusterDatabase(), "cluster").assertDeliveredOrCancelled(node.bootstrap());
+        new SampleSchedule(recorded.applicationDatabase(), "shop").assertDeliveredOrCancelled(node.bootstrap());
+        new SampleTables(recorded.applicationDatabase()).assertTablesContinue(node.bootstrap());
+        SampleToken.assertAuthenticates(SampleState.securedAddress(node), release.lines("delegation-token.txt"));
+        SampleDeclarations.assertStillOwned(node, release.file("declarations.yaml"), files);
     }
 
     /** An application's owner upgrades its SQL later than the nodes, or never. */
@@ -61,6 +90,63 @@ class ReleasedStateTest {
         }
         assertThat(SqlNames.of(database.owner())).containsAll(release.lines("application-sql-names.txt"));
         outbox.assertStillWorks(bootstrap);
+        if (release.isAtLeast(Release.THIRD)) {
+            new SampleTables(database).assertStillWork(bootstrap);
+        }
+    }
+
+    static List<Release> releasesWithBucket() {
+        return Release.THIRD.andLater();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithBucket")
+    void anEmptyClusterIsRestoredFromTheBucketAlone(Release release) throws Exception {
+        try (RecordedNode recorded = new RecordedNode(release)) {
+            RowlockProcess node = recorded.withBucket().process();
+            SampleState.nodeSettings().forEach(node::set);
+            recorded.bucket().assertUndamaged(recorded.bucketDirectory());
+            node.run("restore", "--from", SampleBucket.url(recorded.bucketDirectory()), "--nodes", "1")
+                    .expectSuccess();
+            node.start();
+            String bootstrap = node.bootstrap();
+
+            recorded.bucket().assertReadable();
+            assertRestored(BrokerContents.read(bootstrap), release.lines("node-contents.txt"));
+            assertRestored(StateContents.read(bootstrap), release.lines("node-state.txt"));
+            assertRestored(ViewContents.read(recorded.clusterDatabase()), release.lines("node-views.txt"));
+            assertThat(recorded.clusterDatabase().query("SELECT link || ' ' || state FROM rowlock.v_links"))
+                    .containsExactlyInAnyOrder("standby paused", "migration failed-over");
+            SampleSchemas schemas = new SampleSchemas(node);
+            assertThat(schemas.read()).containsExactlyElementsOf(release.lines("node-schemas.txt"));
+
+            schemas.assertRegistrationsContinue();
+            SampleOutbox.createRolesAndDatabase(recorded.clusterDatabase().owner());
+            SampleOutbox cluster = new SampleOutbox(recorded.clusterDatabase(), "cluster");
+            cluster.grantAccess();
+            cluster.assertPositionAdvances();
+            SampleLinks.assertOnlyPromotedTopicIsWritable(bootstrap);
+            SampleRights.assertEnforced(SampleState.securedAddress(node));
+            SampleToken.assertAuthenticates(SampleState.securedAddress(node), release.lines("delegation-token.txt"));
+            recorded.bucket().assertBackupContinues();
+        }
+    }
+
+    private static void assertRestored(List<String> restored, List<String> released) {
+        assertThat(restorable(restored)).containsExactlyElementsOf(restorable(released));
+    }
+
+    /**
+     * A restore changes the cluster id and the links' states. It omits producers, the leader epochs of committed offsets, the groups'
+     * types and members, and so the groups that have only members.
+     */
+    private static List<String> restorable(List<String> lines) {
+        return lines.stream()
+                .filter(line -> !line.matches(" *(cluster|link|linked|producer|member) .*"))
+                .filter(line -> !line.matches("group active-(classic|consumer).*"))
+                .map(line ->
+                        line.replaceFirst("^(  offset .*) epoch -?\\d+", "$1").replaceFirst("^(group \\S+) .*", "$1"))
+                .toList();
     }
 
     @ParameterizedTest

@@ -33,8 +33,8 @@ final class SampleData {
 
     static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     static final long ORDERS_END = 30;
+    static final TopicPartition PRICES = new TopicPartition("prices", 0);
 
-    private static final TopicPartition PRICES = new TopicPartition("prices", 0);
     private static final TopicPartition TRIMMED = new TopicPartition("trimmed", 0);
     private static final String STAMPED = "stamped";
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -92,7 +92,7 @@ final class SampleData {
                 .get();
     }
 
-    private static NewTopic topic(String name, int partitions, Map<String, String> settings) {
+    static NewTopic topic(String name, int partitions, Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("retention.ms", "-1");
         all.put("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE));
@@ -170,7 +170,7 @@ final class SampleData {
         }
     }
 
-    private static long time(int seconds) {
+    static long time(int seconds) {
         return START_TIME + 1000L * seconds;
     }
 
@@ -180,7 +180,12 @@ final class SampleData {
 
     /** Creates a topic with one partition, which retains its records. */
     static void createTopic(Admin admin, String name) throws ExecutionException, InterruptedException {
-        admin.createTopics(List.of(topic(name, 1, Map.of()))).all().get();
+        createTopic(admin, name, Map.of());
+    }
+
+    static void createTopic(Admin admin, String name, Map<String, String> settings)
+            throws ExecutionException, InterruptedException {
+        admin.createTopics(List.of(topic(name, 1, settings))).all().get();
     }
 
     static ProducerRecord<String, String> record(TopicPartition partition, String value) {
@@ -207,9 +212,10 @@ final class SampleData {
             consumer.seekToBeginning(List.of(partition));
             long end = BrokerContents.only(consumer.endOffsets(List.of(partition)));
             List<String> values = new ArrayList<>();
-            while (consumer.position(partition) < end) {
-                consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
-            }
+            Wait.until(partition + " is readable up to offset " + end, () -> {
+                consumer.poll(Duration.ofMillis(10)).forEach(record -> values.add(record.value()));
+                return consumer.position(partition) >= end;
+            });
             return values;
         }
     }

@@ -57,12 +57,16 @@ final class SampleOutbox {
                         Rights.allow(ROLE, AclOperation.WRITE, ResourceType.TOPIC, name),
                         Rights.allow(ROLE, AclOperation.READ, ResourceType.TOPIC, "orders"),
                         Rights.allow(ROLE, AclOperation.READ, ResourceType.GROUP, name)));
-        OutboxDatabase.run(database.owner(), "SELECT rowlock.grant_access('" + ROLE + "')");
+        grantAccess();
         assertThat(consume(POSITION - 1)).isTrue();
         produce("relayed", 0);
         produce("parked", 1);
         SampleData.awaitValues(bootstrap, output, List.of("relayed"));
         database.awaitEmpty();
+    }
+
+    void grantAccess() {
+        OutboxDatabase.run(database.owner(), "SELECT rowlock.grant_access('" + ROLE + "')");
     }
 
     /** Leaves a row in the outbox whose record is already in the topic. A trigger stops the relay from deleting the row. */

@@ -67,9 +67,16 @@ final class SampleRights {
         }
     }
 
+    static Admin logIn(String address) {
+        return logIn(address, "SCRAM-SHA-512", PASSWORD);
+    }
+
     private static Admin logIn(String address, String mechanism, String password) {
-        String login = "%s required username=\"%s\" password=\"%s\";"
-                .formatted(ScramLoginModule.class.getName(), USER, password);
+        return logInWithOptions(address, mechanism, "username=\"%s\" password=\"%s\"".formatted(USER, password));
+    }
+
+    static Admin logInWithOptions(String address, String mechanism, String jaasOptions) {
+        String login = ScramLoginModule.class.getName() + " required " + jaasOptions + ";";
         return Admin.create(Map.of(
                 "bootstrap.servers", address,
                 "security.protocol", "SASL_PLAINTEXT",

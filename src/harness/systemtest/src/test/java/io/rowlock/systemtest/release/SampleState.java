@@ -1,23 +1,25 @@
 package io.rowlock.systemtest.release;
 
 import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.port.FreePorts;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
 
-/** The sample of the state that the second release added to {@link SampleData}, and the settings of a node that holds it. */
+/** The sample of the state that later releases added to {@link SampleData}, and the settings of a node that holds it. */
 final class SampleState {
     static final String ADMIN = "admin";
     static final String ADMIN_PASSWORD = "password-of-admin";
-    static final String SECURED_PORT = "rowlock.listeners.secured.port";
+    private static final String SECURED_PORT = "rowlock.listeners.secured.port";
 
     private SampleState() {}
 
     /** The listener {@code secured} turns the ACLs on. Clients of the open listener are super users. */
-    static Map<String, String> nodeSettings(OutboxDatabase application) {
+    static Map<String, String> nodeSettings() {
         Map<String, String> settings = new HashMap<>(Map.of(
                 SECURED_PORT,
                 Integer.toString(FreePorts.take()),
@@ -29,23 +31,34 @@ final class SampleState {
                 ADMIN_PASSWORD,
                 "rowlock.broker.super.users",
                 "User:ANONYMOUS",
+                "quarkus.http.host",
+                "127.0.0.1"));
+        SampleGroups.BROKER_SETTINGS.forEach((name, value) -> settings.put("rowlock.broker." + name, value));
+        settings.putAll(SampleToken.NODE_SETTINGS);
+        return settings;
+    }
+
+    static Map<String, String> outboxSettings(OutboxDatabase application) {
+        return Map.of(
                 "rowlock.outbox.sources.shop.url",
                 application.owner().url(),
                 "rowlock.outbox.sources.shop.username",
                 application.owner().user(),
                 "rowlock.outbox.sources.shop.password",
-                application.owner().password(),
-                "quarkus.http.host",
-                "127.0.0.1"));
-        SampleGroups.BROKER_SETTINGS.forEach((name, value) -> settings.put("rowlock.broker." + name, value));
-        return settings;
+                application.owner().password());
     }
 
-    /** Writes the state that both a node and an embedded broker store. */
+    static String securedAddress(RowlockProcess node) {
+        return "127.0.0.1:" + node.setting(SECURED_PORT);
+    }
+
+    /** Writes the state that both a node and an embedded broker store, except for {@link SampleTransactions}. */
     static void write(String bootstrap, Path streamsDirectory) throws ExecutionException, InterruptedException {
         try (Admin admin = SampleData.admin(bootstrap)) {
             SampleRights.write(admin);
-            SampleTransactions.write(bootstrap, admin);
+            ConfigResource subscription = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "reports");
+            SampleData.set(admin, subscription, "match", "client_id=reports");
+            SampleData.set(admin, subscription, "metrics", "org.apache.kafka.producer.");
             new SampleGroups(bootstrap, streamsDirectory).writeEmptyGroups(admin);
         }
     }

@@ -60,7 +60,7 @@ final class SampleTransactions {
         return producer;
     }
 
-    private static Producer<String, String> producer(String bootstrap, String id) {
+    static Producer<String, String> producer(String bootstrap, String id) {
         Producer<String, String> producer =
                 SampleData.producer(bootstrap, Map.of("transactional.id", id, "transaction.timeout.ms", "900000"));
         producer.initTransactions();

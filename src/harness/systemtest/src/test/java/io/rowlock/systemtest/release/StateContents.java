@@ -6,10 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupType;
@@ -17,7 +19,10 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 
-/** What {@link BrokerContents} omits because the first release lacks it: one line for each credential, ACL, quota, group and member. */
+/**
+ * What {@link BrokerContents} omits because the first release lacks it: one line for each credential, ACL, quota, setting of a
+ * subscription to client metrics, group and member.
+ */
 final class StateContents {
     private final List<String> lines = new ArrayList<>();
     private final Admin admin;
@@ -30,6 +35,7 @@ final class StateContents {
         try (Admin admin = SampleData.admin(bootstrap)) {
             StateContents contents = new StateContents(admin);
             contents.addRights();
+            contents.addSubscriptions();
             contents.lines.sort(Comparator.naturalOrder());
             for (GroupListing group : BrokerContents.groups(admin)) {
                 contents.addGroup(group.groupId(), group.type().orElseThrow());
@@ -61,6 +67,14 @@ final class StateContents {
                 .entities()
                 .get()
                 .forEach((entity, values) -> add("quota", new TreeMap<>(entity.entries()), new TreeMap<>(values)));
+    }
+
+    private void addSubscriptions() throws ExecutionException, InterruptedException {
+        var subscriptions =
+                admin.listConfigResources(Set.of(ConfigResource.Type.CLIENT_METRICS), new ListConfigResourcesOptions());
+        for (ConfigResource each : subscriptions.all().get()) {
+            BrokerContents.settings(admin, each).forEach(setting -> add("subscription", each.name(), setting.strip()));
+        }
     }
 
     private void addGroup(String group, GroupType type) throws ExecutionException, InterruptedException {

@@ -10,7 +10,8 @@ import java.util.List;
 /** The releases that today's build must stay compatible with, oldest first, and the files that record them. */
 public enum Release {
     FIRST("d81aebf"),
-    SECOND("80f7a89e");
+    SECOND("80f7a89e"),
+    THIRD("18d862f0");
 
     private final String commit;
 
@@ -21,6 +22,10 @@ public enum Release {
     /** The directory that holds the record of each release. */
     public static Path records() {
         return ProjectLayout.root().resolve("src/harness/release");
+    }
+
+    public static Release newest() {
+        return values()[values().length - 1];
     }
 
     /** This release and the later ones. */

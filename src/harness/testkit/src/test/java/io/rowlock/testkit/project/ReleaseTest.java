@@ -35,8 +35,12 @@ class ReleaseTest {
             jars = files.map(jar -> jar.getFileName().toString()).toList();
         }
         assertThat(jars).isNotEmpty().allSatisfy(jar -> {
-            String module =
-                    jar.equals("quarkus-rowlock.jar") ? "quarkus/runtime" : jar.replaceAll("^rowlock-|\\.jar$", "");
+            String module = switch (jar) {
+                case "quarkus-rowlock.jar" -> "quarkus/runtime";
+                case "rowlock-spring-boot-starter.jar" -> "spring/starter";
+                case "rowlock-spring-boot-starter-test.jar" -> "spring/test";
+                default -> jar.replaceAll("^rowlock-|\\.jar$", "");
+            };
             assertThat(ProjectLayout.root().resolve("src/" + module + "/pom.xml"))
                     .content()
                     .contains("japicmp-maven-plugin")
