@@ -14,6 +14,19 @@
   <name>Rowlock :: example :: shop</name>
   <description>Takes orders over HTTP, stores each with its event in one transaction, and shows their status</description>
 
+  <!-- As in a user's application, Quarkus chooses Netty. Its native build supports only that version. -->
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-bom</artifactId>
+        <version>${quarkus.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>
