@@ -6,8 +6,7 @@ import io.rowlock.ports.RealDisk;
 import io.rowlock.testkit.DiskEvent;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Simulation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +18,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import org.junit.jupiter.api.Test;
 
-/**
- * Checks random histories of a log against a model, on faulty disks. {@link LogSimulation} has the invariants. The
- * seeds are fixed unless {@code rowlock.log.histories} and {@code rowlock.log.seed} set their number and the first one.
- */
+/** Checks random histories of a log against a model, on faulty disks. {@link LogSimulation} has the invariants. */
 class LogSimulationTest {
 
-    private static final int HISTORIES = Tier.choose(2_000, 10_000);
+    private static final int HISTORIES = 3_000;
     private static final int STEPS = 60;
 
     /** In 10,000 histories. */
@@ -56,17 +52,17 @@ class LogSimulationTest {
             DiskEvent.CRASH_IN_OPERATION, 20_000);
 
     @Test
-    @BothTiers
+    @Simulation
     void keepsWhatIsDurableWhateverTheDiskDoes() throws InterruptedException {
-        Seeds seeds = Seeds.of("rowlock.log.seed", "rowlock.log.histories", HISTORIES);
-        int count = seeds.count();
+        Seeds seeds = Seeds.of(HISTORIES);
         SimulationStats stats = new SimulationStats();
         // Recovery warns of every truncation, which would print about 100,000 lines.
         try (QuietLog quiet = new QuietLog("io.rowlock.log")) {
             seeds.run(seed -> new LogSimulation(seed).run(STEPS), stats::add);
         }
         System.out.println("Logs of " + seeds + ": " + stats);
-        if (count >= HISTORIES) {
+        if (seeds.includeTheFixedOnes()) {
+            int count = seeds.count();
             AT_LEAST.forEach((what, least) ->
                     assertThat(stats.of(what)).as(what).isGreaterThanOrEqualTo((long) count * least / 10_000));
             OF_THE_DISK_AT_LEAST.forEach((what, least) ->

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
-import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.tier.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class BalancerSimulationTest {
 
-    private static final int SEEDS = Tier.choose(30, 200);
+    private static final int SEEDS = 80;
 
     private final SeededSimulation simulation = new BalancerSimulation();
     private final QuietLog quiet = new QuietLog("io.rowlock");
@@ -25,7 +24,7 @@ class BalancerSimulationTest {
     }
 
     @Test
-    @BothTiers
+    @Simulation
     void theBalancerLosesNothingAndComesToRest() throws InterruptedException {
         simulation.assertPasses(
                 SEEDS,

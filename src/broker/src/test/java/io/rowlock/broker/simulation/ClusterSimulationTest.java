@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Simulation;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,9 +14,7 @@ import org.junit.jupiter.api.Test;
  * unless {@code rowlock.simulation.seeds} sets their number or {@code rowlock.simulation.seed} the first one.
  */
 class ClusterSimulationTest {
-    static final int DEFAULT_SEEDS = 300;
-
-    private static final int SEEDS = Tier.choose(DEFAULT_SEEDS, 2_000);
+    private static final int SEEDS = 600;
     /** The minimum count of each event per 1,000 clusters, so that the run proves something. */
     private static final Map<String, Integer> PER_THOUSAND_AT_LEAST = Map.ofEntries(
             Map.entry("elections", 3_000),
@@ -78,21 +75,17 @@ class ClusterSimulationTest {
     }
 
     @Test
-    @BothTiers
+    @Simulation
     void invariantsHoldUnderAllFaults() throws InterruptedException {
         Seeds seeds = Seeds.of(SEEDS);
-        int count = seeds.count();
+
         EventCounts events = new EventCounts();
         seeds.run(ClusterSimulationTest::run, events::add);
         System.out.println("Clusters of " + seeds + ": " + events);
-        if (count >= SEEDS) {
-            PER_THOUSAND_AT_LEAST.forEach((what, perThousand) -> {
-                long minimum = (long) count * perThousand / 1000;
-                // The rarest events may be missing from the few seeds of the default tier.
-                if (minimum > 1) {
-                    assertThat(events.of(what)).as(what).isGreaterThanOrEqualTo(minimum);
-                }
-            });
+        if (seeds.includeTheFixedOnes()) {
+            PER_THOUSAND_AT_LEAST.forEach((what, perThousand) -> assertThat(events.of(what))
+                    .as(what)
+                    .isGreaterThanOrEqualTo((long) seeds.count() * perThousand / 1000));
         }
     }
 

@@ -7,9 +7,8 @@ import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.tier.Tier;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link LedgerSimulation}. {@code rowlock.simulation.seeds} sets the number of seeds, and {@code rowlock.simulation.seed} the first. */
 class LedgerSimulationTest {
-    private static final int SEEDS = Tier.choose(4, 150);
+    private static final int SEEDS = 60;
     private static final int PLANTED_SEEDS_MAX = 100;
 
     private final QuietLog quiet = new QuietLog("io.rowlock");
@@ -31,13 +30,13 @@ class LedgerSimulationTest {
     }
 
     @Test
-    @BothTiers
+    @Simulation
     void modelServicesBookAndEmitEveryTransferOnceAndInOrder() throws InterruptedException {
         Seeds seeds = Seeds.of(SEEDS);
         EventCounts events = new EventCounts();
         seeds.run(LedgerSimulationTest::run, events::add);
         System.out.println("Ledgers of " + seeds + ": " + events);
-        if (seeds.count() >= SEEDS) {
+        if (seeds.includeTheFixedOnes()) {
             assertThat(List.of(
                             "transfers",
                             "services paused",

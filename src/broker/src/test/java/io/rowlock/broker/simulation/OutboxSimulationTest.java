@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
-import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.tier.Tier;
 import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link OutboxSimulation}. */
 class OutboxSimulationTest {
-    private static final int SEEDS = Tier.choose(12, 300);
+    private static final int SEEDS = 120;
 
     private final SeededSimulation simulation = new OutboxSimulation();
     private final QuietLog quiet = new QuietLog("io.rowlock");
@@ -27,7 +26,7 @@ class OutboxSimulationTest {
     }
 
     @Test
-    @BothTiers
+    @Simulation
     void everyCommittedRowAppearsOnceAndInOrder() throws InterruptedException {
         simulation.assertPasses(
                 SEEDS,

@@ -114,6 +114,7 @@ enum PlantedBug {
 
     private static final int REPLICAS_SEEDS_MAX = 900;
     private static final int CLUSTER_SEEDS_MAX = 600;
+    private static final int TRANSACTION_SEEDS_END = 300;
 
     private final Class<? extends LongFunction<@Nullable String>> simulation;
     /** The first seed to try, which is known to find the bug. */
@@ -134,7 +135,7 @@ enum PlantedBug {
     /** The number of seeds to try, because unrelated changes can alter the history of the first one. */
     int seedsMax() {
         if (simulation == SeededTransactions.class) {
-            return ClusterSimulationTest.DEFAULT_SEEDS - (int) firstSeed;
+            return TRANSACTION_SEEDS_END - (int) firstSeed;
         }
         return simulation == SeededReplicas.class ? REPLICAS_SEEDS_MAX : CLUSTER_SEEDS_MAX;
     }

@@ -32,7 +32,7 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
         seeds.run(this::run, events::add);
 
         System.out.println(getClass().getSimpleName() + ", " + seeds + ": " + events);
-        if (seeds.count() >= defaultCount) {
+        if (seeds.includeTheFixedOnes()) {
             assertThat(expectedEvents)
                     .allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
         }

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
-import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.tier.Tier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@link ShareSimulation}. */
 class ShareSimulationTest {
-    private static final int SEEDS = Tier.choose(6, 200);
+    private static final int SEEDS = 120;
 
     private final SeededSimulation simulation = new ShareSimulation();
     private final QuietLog quiet = new QuietLog("io.rowlock");
@@ -25,7 +24,7 @@ class ShareSimulationTest {
     }
 
     @Test
-    @BothTiers
+    @Simulation
     void everyRecordIsDeliveredAndNoneAfterItsAcknowledgement() throws InterruptedException {
         simulation.assertPasses(
                 SEEDS,
@@ -57,15 +56,21 @@ class ShareSimulationTest {
     }
 
     @Test
-    @SafetyTier
-    void noRecordIsSkippedAfterAnUncleanElection() throws Exception {
-        SeededSimulation unclean = new ShareSimulation.UncleanElection();
+    @Simulation
+    void noRecordIsSkippedAfterAnUncleanElection() throws InterruptedException {
+        new ShareSimulation.UncleanElection().assertPasses(8, "unclean elections");
+    }
 
-        unclean.assertPasses(8, "unclean elections");
-        unclean.assertFinds(
-                "a truncated log retains its state",
-                new Change(
-                        "share.SharePartitionLoader", "epochEnd < 0 ? view.endOffset() : epochEnd", "Long.MAX_VALUE"),
-                12);
+    @Test
+    @SafetyTier
+    void findsAPlantedBugAfterAnUncleanElection() throws Exception {
+        new ShareSimulation.UncleanElection()
+                .assertFinds(
+                        "a truncated log retains its state",
+                        new Change(
+                                "share.SharePartitionLoader",
+                                "epochEnd < 0 ? view.endOffset() : epochEnd",
+                                "Long.MAX_VALUE"),
+                        12);
     }
 }

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.broker.coordinator.store.group.GroupType;
 import io.rowlock.broker.group.ConsumerGroupSimulation.Bug;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.testkit.tier.SafetyTier;
-import java.util.ArrayList;
-import java.util.List;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,19 +18,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConsumerGroupSimulationTest {
 
     @Test
-    void noPartitionHasTwoOwnersAndTheGroupSettles() {
-        List<ConsumerGroupSimulation> histories = run(16, Bug.NONE);
-        assertThat(histories.stream().flatMap(history -> history.convertedTo.stream()))
-                .contains(GroupType.CLASSIC, GroupType.CONSUMER);
-        assertThat(histories.stream().flatMap(history -> history.errors.stream()))
-                .contains(ErrorCode.NOT_COORDINATOR, ErrorCode.REBALANCE_IN_PROGRESS, ErrorCode.UNKNOWN_MEMBER_ID)
-                .doesNotContain(ErrorCode.UNKNOWN_SERVER_ERROR);
-    }
+    @Simulation
+    void noPartitionHasTwoOwnersAndTheGroupSettles() throws InterruptedException {
+        Seeds seeds = Seeds.of(50);
+        Set<GroupType> convertedTo = EnumSet.noneOf(GroupType.class);
+        Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
 
-    @Test
-    @SafetyTier
-    void manySeeds() {
-        assertThat(run(150, Bug.NONE)).noneMatch(history -> history.errors.contains(ErrorCode.UNKNOWN_SERVER_ERROR));
+        seeds.run(ConsumerGroupSimulationTest::run, history -> {
+            convertedTo.addAll(history.convertedTo);
+            errors.addAll(history.errors);
+        });
+
+        if (seeds.includeTheFixedOnes()) {
+            assertThat(convertedTo).contains(GroupType.CLASSIC, GroupType.CONSUMER);
+            assertThat(errors)
+                    .contains(ErrorCode.NOT_COORDINATOR, ErrorCode.REBALANCE_IN_PROGRESS, ErrorCode.UNKNOWN_MEMBER_ID);
+        }
     }
 
     @ParameterizedTest
@@ -39,20 +44,15 @@ class ConsumerGroupSimulationTest {
         "TOPIC_CHANGES_IGNORED, did not settle"
     })
     void findsAPlantedBug(Bug bug, String violation) {
-        assertThatThrownBy(() -> run(24, bug)).cause().hasMessageContaining(violation);
+        assertThatThrownBy(() ->
+                        LongStream.rangeClosed(1, 24).forEach(seed -> new ConsumerGroupSimulation(seed, bug).run()))
+                .hasMessageContaining(violation);
     }
 
-    private static List<ConsumerGroupSimulation> run(int seeds, Bug bug) {
-        List<ConsumerGroupSimulation> histories = new ArrayList<>();
-        for (long seed = 1; seed <= seeds; seed++) {
-            ConsumerGroupSimulation history = new ConsumerGroupSimulation(seed, bug);
-            try {
-                history.run();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("new ConsumerGroupSimulation(" + seed + ", Bug." + bug + ").run()", e);
-            }
-            histories.add(history);
-        }
-        return histories;
+    private static ConsumerGroupSimulation run(long seed) {
+        ConsumerGroupSimulation history = new ConsumerGroupSimulation(seed, Bug.NONE);
+        history.run();
+        assertThat(history.errors).doesNotContain(ErrorCode.UNKNOWN_SERVER_ERROR);
+        return history;
     }
 }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class CoordinatorSimulationTest {
@@ -14,27 +17,33 @@ class CoordinatorSimulationTest {
     private static final int STEPS = 1_000;
 
     @Test
-    void acknowledgedCommitsAreNeverLostOrOverwrittenByOlderOnes() {
+    @Simulation
+    void acknowledgedCommitsAreNeverLostOrOverwrittenByOlderOnes() throws InterruptedException {
+        Seeds seeds = Seeds.of(SEEDS);
         Map<ErrorCode, Integer> answers = new EnumMap<>(ErrorCode.class);
-        int moves = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            CoordinatorSimulation history = new CoordinatorSimulation(seed);
-            try {
-                history.run(STEPS);
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("new CoordinatorHistory(" + seed + "L).run(" + STEPS + ")", e);
-            }
-            moves += history.moves();
+        AtomicLong moves = new AtomicLong();
+
+        seeds.run(CoordinatorSimulationTest::run, history -> {
+            moves.addAndGet(history.moves());
             history.answers().forEach((error, count) -> answers.merge(error, count, Integer::sum));
+        });
+
+        if (seeds.includeTheFixedOnes()) {
+            assertThat(moves).as("slots moved").hasValueGreaterThan((long) seeds.count() * CoordinatorSlots.COUNT);
+            assertThat(answers)
+                    .as("what the histories went through")
+                    .containsKeys(
+                            ErrorCode.NONE,
+                            ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
+                            ErrorCode.NOT_COORDINATOR,
+                            ErrorCode.UNKNOWN_MEMBER_ID,
+                            ErrorCode.REBALANCE_IN_PROGRESS);
         }
-        assertThat(moves).as("slots moved").isGreaterThan(SEEDS * CoordinatorSlots.COUNT);
-        assertThat(answers)
-                .as("what the histories went through")
-                .containsKeys(
-                        ErrorCode.NONE,
-                        ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
-                        ErrorCode.NOT_COORDINATOR,
-                        ErrorCode.UNKNOWN_MEMBER_ID,
-                        ErrorCode.REBALANCE_IN_PROGRESS);
+    }
+
+    private static CoordinatorSimulation run(long seed) {
+        CoordinatorSimulation history = new CoordinatorSimulation(seed);
+        history.run(STEPS);
+        return history;
     }
 }

@@ -12,6 +12,8 @@ import io.rowlock.broker.group.share.ShareHeartbeat.Result;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.SimRandom;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,11 +22,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Seeded histories of one share group on 2 nodes, with coordinator failovers, store faults, lost responses and an operator who deletes
@@ -55,13 +56,13 @@ class ShareGroupSimulationTest {
     private final List<CoordinatorFixture> nodes = new ArrayList<>();
     private int partitionCount = 2;
 
-    static IntStream seeds() {
-        return IntStream.range(0, 40);
+    @Test
+    @Simulation
+    void everyPartitionIsAssignedAndHasState() throws InterruptedException {
+        Seeds.of(40).run(seed -> new ShareGroupSimulationTest().history(seed));
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void history(int seed) {
+    private void history(long seed) {
         Random random = new Random(seed);
         nodes.addAll(CoordinatorFixture.cluster(2, new SimRandom(seed)));
         nodes.forEach(node -> ShareGroupFixture.prepare(node).start());
@@ -106,7 +107,7 @@ class ShareGroupSimulationTest {
         @Override
         public String apply(long seed) {
             try {
-                new ShareGroupSimulationTest().history((int) seed);
+                new ShareGroupSimulationTest().history(seed);
                 return "";
             } catch (AssertionError e) {
                 return e.toString();

@@ -5,20 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Simulation;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 /** Random histories of a compacted log; see {@link CompactionSimulation} for what must hold. */
-@BothTiers
 class CompactionSimulationTest {
-    private static final int HISTORIES = Tier.choose(80, 500);
+    private static final int HISTORIES = 200;
 
     private int compactions;
     private int crashes;
 
     @Test
+    @Simulation
     void retainsTheSameRecordsAsKafkaAcrossCrashes() throws InterruptedException {
         Seeds seeds = Seeds.of(HISTORIES);
         try (QuietLog quiet = new QuietLog("io.rowlock.log")) {
@@ -28,7 +27,7 @@ class CompactionSimulationTest {
             });
         }
         System.out.println(compactions + " compactions and " + crashes + " crashes in " + seeds);
-        if (seeds.count() >= HISTORIES) {
+        if (seeds.includeTheFixedOnes()) {
             assertThat(compactions).isGreaterThan(4 * seeds.count());
             assertThat(crashes).isGreaterThan(2 * seeds.count());
         }

@@ -24,8 +24,7 @@ import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimulatedCrashException;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -40,14 +39,16 @@ import org.junit.jupiter.api.Test;
 class HoleSimulationTest {
 
     @Test
-    @BothTiers
+    @Simulation
     void theLogOpensAsAPrefixWithEverySyncedRecord() throws InterruptedException {
-        Seeds seeds = Seeds.of(Tier.choose(500, 10_000));
+        Seeds seeds = Seeds.of(3_000);
         List<Integer> crashes = new ArrayList<>();
         try (QuietLog unused = new QuietLog("io.rowlock")) {
             seeds.run(seed -> new History(seed).run(), crashes::add);
         }
-        assertThat(crashes).hasSize(seeds.count()).anyMatch(count -> count > 0);
+        if (seeds.includeTheFixedOnes()) {
+            assertThat(crashes).hasSize(seeds.count()).anyMatch(count -> count > 0);
+        }
     }
 
     private static final class History {

@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Seeds;
-import io.rowlock.testkit.tier.BothTiers;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -24,10 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs {@link JournalSimulation}, and shows that its histories detect a violation of each rule of the journal. */
 class JournalSimulationTest {
 
-    private static final int DEFAULT_SEEDS = 400;
-
     /** The safety tier runs these without a defect. */
-    private static final int ALL_SEEDS = 4_000;
+    private static final int SEEDS = 1_500;
 
     /** The minimum count of each event per 100 histories, so that the run proves something. */
     private static final Map<String, Integer> PER_HUNDRED_AT_LEAST = Map.ofEntries(
@@ -53,15 +50,15 @@ class JournalSimulationTest {
     }
 
     @Test
-    @BothTiers
+    @Simulation
     void confirmedBatchesSurviveCrashes() throws InterruptedException {
-        Seeds seeds = Seeds.of(Tier.choose(DEFAULT_SEEDS, ALL_SEEDS));
+        Seeds seeds = Seeds.of(SEEDS);
         Map<String, Long> events = new TreeMap<>();
         seeds.run(
                 seed -> new JournalSimulation(seed).run(),
                 counts -> counts.forEach((event, count) -> events.merge(event, count, Long::sum)));
         System.out.println("Journals of " + seeds + ": " + events);
-        if (seeds.count() >= DEFAULT_SEEDS) {
+        if (seeds.includeTheFixedOnes()) {
             PER_HUNDRED_AT_LEAST.forEach((event, least) ->
                     assertThat(events.get(event)).as(event).isGreaterThanOrEqualTo((long) least * seeds.count() / 100));
         }
@@ -141,7 +138,7 @@ class JournalSimulationTest {
     void findsPlantedDefect(String name, Mutant.Change change) throws IOException, ReflectiveOperationException {
         LongPredicate fails =
                 new Mutant("io.rowlock.log", change).create(MutantJournalHistory.class, LongPredicate.class);
-        OptionalLong seed = LongStream.range(0, ALL_SEEDS).filter(fails).findFirst();
+        OptionalLong seed = LongStream.range(0, SEEDS).filter(fails).findFirst();
         System.out.println(name + ": " + seed);
         assertThat(seed).as(name).isPresent();
     }

@@ -6,21 +6,16 @@ import io.agroal.api.AgroalDataSource;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.store.StoreModelCheck;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
 import jakarta.inject.Inject;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/**
- * Compares the PostgreSQL store with the in-memory store under random calls. {@code -Drowlock.store.histories=<n>} runs
- * more histories, starting at {@code -Drowlock.store.seed=<n>}.
- */
+/** Compares the PostgreSQL store with the in-memory store under random calls. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@BothTiers
 class PostgresStoreModelTest {
 
     private static final int STEPS = 250;
@@ -35,22 +30,24 @@ class PostgresStoreModelTest {
     }
 
     @Test
-    @Timeout(3_600)
+    @Simulation
     void behavesLikeTheInMemoryStore() throws Exception {
-        long first = Long.getLong("rowlock.store.seed", 0);
-        int histories = Integer.getInteger("rowlock.store.histories", Tier.choose(4, 16));
+        Seeds seeds = Seeds.of(8);
         Map<String, Integer> happened = new TreeMap<>();
-        for (long seed = first; seed < first + histories; seed++) {
-            TestDatabase.empty(dataSource);
-            try {
-                new StoreModelCheck(seed, store, store, time -> TestDatabase.ageLeases(dataSource, time))
-                        .run(STEPS)
-                        .forEach((what, times) -> happened.merge(what, times, Integer::sum));
-            } catch (AssertionError e) {
-                throw new AssertionError("-Drowlock.store.histories=1 -Drowlock.store.seed=" + seed, e);
-            }
-        }
+        seeds.runOneAtATime(
+                seed -> {
+                    TestDatabase.empty(dataSource);
+                    return new StoreModelCheck(seed, store, store, time -> TestDatabase.ageLeases(dataSource, time))
+                            .run(STEPS);
+                },
+                events -> events.forEach((what, times) -> happened.merge(what, times, Integer::sum)));
         System.getLogger(getClass().getName()).log(System.Logger.Level.INFO, "compared: {0}", happened);
+        if (seeds.includeTheFixedOnes()) {
+            assertEveryOutcomeOccurred(happened);
+        }
+    }
+
+    private static void assertEveryOutcomeOccurred(Map<String, Integer> happened) {
         assertThat(happened.keySet())
                 .anyMatch(what -> what.matches("depose of [1-9]"))
                 .anyMatch(what -> what.matches("silent [1-9]"));

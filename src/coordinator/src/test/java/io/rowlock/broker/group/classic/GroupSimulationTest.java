@@ -1,18 +1,14 @@
 package io.rowlock.broker.group.classic;
 
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
+import org.junit.jupiter.api.Test;
 
 class GroupSimulationTest {
 
-    static LongStream seeds() {
-        return LongStream.range(0, 300);
-    }
-
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void responsesAreConsistent(long seed) {
-        new GroupSimulation(seed).run();
+    @Test
+    @Simulation
+    void responsesAreConsistent() throws InterruptedException {
+        Seeds.of(300).run(seed -> new GroupSimulation(seed).run());
     }
 }

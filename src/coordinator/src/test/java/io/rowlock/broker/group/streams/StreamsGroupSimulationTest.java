@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.group.PlantedGroupBug;
 import io.rowlock.broker.group.streams.StreamsGroupSimulation.Bug;
 import io.rowlock.testkit.Mutant.Change;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -15,14 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StreamsGroupSimulationTest {
 
     @Test
-    void tasksHaveOneOwnerAndTheGroupSettles() {
-        assertNoViolations(25);
-    }
-
-    @Test
-    @SafetyTier
-    void manySeeds() {
-        assertNoViolations(400);
+    @Simulation
+    void tasksHaveOneOwnerAndTheGroupSettles() throws InterruptedException {
+        Seeds.of(400)
+                .run(seed -> assertThat(new StreamsGroupSimulation(seed, Bug.NONE).run().violations)
+                        .isEmpty());
     }
 
     @ParameterizedTest
@@ -48,14 +47,6 @@ class StreamsGroupSimulationTest {
         @Override
         public String apply(long seed) {
             return new StreamsGroupSimulation(seed, Bug.NONE).run().violations.toString();
-        }
-    }
-
-    private static void assertNoViolations(int seeds) {
-        for (long seed = 1; seed <= seeds; seed++) {
-            assertThat(new StreamsGroupSimulation(seed, Bug.NONE).run().violations)
-                    .as("seed %d", seed)
-                    .isEmpty();
         }
     }
 }

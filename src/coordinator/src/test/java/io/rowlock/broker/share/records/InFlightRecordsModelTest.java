@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.coordinator.store.share.ShareState.RecordState;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -30,15 +30,9 @@ class InFlightRecordsModelTest {
     }
 
     @Test
-    @BothTiers
-    void followsTheModel() {
-        for (int seed = 0; seed < Tier.choose(100, 5_000); seed++) {
-            try {
-                new History(new Random(seed)).run();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed, e);
-            }
-        }
+    @Simulation
+    void followsTheModel() throws InterruptedException {
+        Seeds.of(1_000).run(seed -> new History(new Random(seed)).run());
     }
 
     private static final class History {

@@ -1,128 +1,209 @@
 package io.rowlock.testkit.seed;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A range of seeds. It runs them on one thread for each CPU, and reports every seed that fails. A history stays on one
- * thread and shares no state, so its seed alone determines it.
+ * Runs a range of seeds once, and reports every seed that fails or does not end. A history stays on one thread and shares no
+ * state, so its seed alone determines it. System properties change the range: see docs/contributing/longer-runs.md.
  */
 public final class Seeds {
+
+    static final String FIRST = "rowlock.simulation.seed";
+    static final String COUNT = "rowlock.simulation.seeds";
+
+    /** How long new seeds are started, instead of a count. */
+    static final String TIME = "rowlock.simulation.time";
+
+    /** The time after which one history counts as endless. */
+    static final String TIMEOUT = "rowlock.simulation.timeout";
+
+    /** The file to which results are appended for {@code src/harness/search-seeds}. */
+    static final String REPORT = "rowlock.simulation.report";
+
     private static final int STACK_TRACES_MAX = 10;
     private static final int MESSAGE_CHARS_MAX = 200;
     private static final int PROGRESS_EVERY = 5_000;
 
-    /** Runs one seed, and throws if it violates an invariant. Called concurrently. */
+    /** Runs one seed, and throws if it violates an invariant. */
     public interface History<T> {
         T run(long seed) throws Exception;
     }
 
-    private final String firstProperty;
-    private final String countProperty;
+    private final SimulationName name;
+    private final int defaultCount;
     private final long first;
-    private final int count;
+    private final int countMax;
+    private final @Nullable Duration time;
+    private final Duration timeout;
+    private final @Nullable String reportFile;
 
-    private Seeds(String firstProperty, String countProperty, int defaultCount) {
-        this.firstProperty = firstProperty;
-        this.countProperty = countProperty;
-        this.first = Long.getLong(firstProperty, 0);
-        this.count = Integer.getInteger(countProperty, defaultCount);
+    private final AtomicLong started = new AtomicLong();
+    private final SortedMap<Long, String> failures = new TreeMap<>();
+    private final List<AssertionError> stackTraces = new ArrayList<>();
+    private int passed;
+
+    Seeds(SimulationName name, int defaultCount, Properties settings) {
+        this.name = name;
+        this.defaultCount = defaultCount;
+        this.first = Long.parseLong(settings.getProperty(FIRST, "0"));
+        this.countMax = Integer.parseInt(settings.getProperty(COUNT, Integer.toString(defaultCount)));
+        this.time = settings.containsKey(TIME) ? Duration.parse(settings.getProperty(TIME)) : null;
+        this.timeout = Duration.parse(settings.getProperty(TIMEOUT, "PT10M"));
+        this.reportFile = settings.getProperty(REPORT);
+        if (countMax < 1) {
+            throw new IllegalArgumentException(COUNT + " is " + countMax + ", but must be at least 1");
+        }
     }
 
-    /** The seeds from 0 on. {@code rowlock.simulation.seed} overrides the first, and {@code rowlock.simulation.seeds} their number. */
+    /** The seeds of the calling {@link Simulation}, from 0 on. */
     public static Seeds of(int defaultCount) {
-        return of("rowlock.simulation.seed", "rowlock.simulation.seeds", defaultCount);
+        return new Seeds(SimulationName.ofCaller(), defaultCount, System.getProperties());
     }
 
-    /** Like {@link #of(int)}, with other system properties. */
-    public static Seeds of(String firstProperty, String countProperty, int defaultCount) {
-        return new Seeds(firstProperty, countProperty, defaultCount);
+    /** The number of seeds that have run. */
+    public synchronized int count() {
+        return passed + failures.size();
     }
 
-    public int count() {
-        return count;
+    /** Whether the run includes all of CI's seeds. Only then may a test require rare events, which other seeds can lack. */
+    public boolean includeTheFixedOnes() {
+        return first == 0 && count() >= defaultCount;
     }
 
     /**
-     * Runs all seeds, also after a failure. Each failure is printed when it occurs.
+     * Runs all seeds on one thread for each CPU, also after a failure. Each failure is printed when it occurs.
      *
      * @param results receives the result of each seed that passes, one at a time and in any order
      * @throws AssertionError with the list of failing seeds
      */
     public <T> void run(History<T> history, Consumer<T> results) throws InterruptedException {
-        Search<T> search = new Search<>(history, results);
-        List<Thread> threads = new ArrayList<>();
-        for (int i = 0; i < Math.min(count, Runtime.getRuntime().availableProcessors()); i++) {
-            Thread thread = new Thread(search, "histories-" + i);
-            threads.add(thread);
-            thread.start();
-        }
-        for (Thread thread : threads) {
-            thread.join();
-        }
-        search.requireNoFailure();
+        run(Runtime.getRuntime().availableProcessors(), history, results);
     }
 
-    @Override
-    public String toString() {
-        return count + " seeds from " + first + " on";
+    /** Like {@link #run(History, Consumer)}, for histories without a result. */
+    public void run(LongConsumer history) throws InterruptedException {
+        run(
+                seed -> {
+                    history.accept(seed);
+                    return seed;
+                },
+                seed -> {});
     }
 
-    /** The state that the threads of one run share. */
-    private final class Search<T> implements Runnable {
-        private final History<T> history;
-        private final Consumer<T> results;
-        private final AtomicLong started = new AtomicLong();
-        private final SortedMap<Long, String> failures = new TreeMap<>();
-        private final List<AssertionError> stackTraces = new ArrayList<>();
-
-        Search(History<T> history, Consumer<T> results) {
-            this.history = history;
-            this.results = results;
-        }
-
-        @Override
-        public void run() {
-            for (long index = started.getAndIncrement(); index < count; index = started.getAndIncrement()) {
-                try {
-                    passed(history.run(first + index));
-                } catch (Exception | Error e) {
-                    failed(first + index, e);
-                }
-                if ((index + 1) % PROGRESS_EVERY == 0) {
-                    System.out.println(index + 1 + " of " + Seeds.this + " have run");
-                }
+    private <T> void run(int lanes, History<T> history, Consumer<T> results) throws InterruptedException {
+        long startNanos = System.nanoTime();
+        // Daemon threads, because an endless history may ignore its interrupt.
+        ExecutorService threads = Executors.newCachedThreadPool(task -> {
+            Thread thread = new Thread(task, "histories");
+            thread.setDaemon(true);
+            return thread;
+        });
+        try {
+            List<Future<?>> running = new ArrayList<>();
+            for (int i = 0; i < lanes; i++) {
+                running.add(threads.submit(() -> {
+                    runLane(threads, startNanos, history, results);
+                    return null;
+                }));
             }
-        }
-
-        private synchronized void passed(T result) {
-            results.accept(result);
-        }
-
-        private synchronized void failed(long seed, Throwable failure) {
-            String message = failure.toString().replaceAll("\\s+", " ");
-            String line = "seed " + seed + ": " + message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX));
-            System.out.println(line);
-            failures.put(seed, line);
-            if (stackTraces.size() < STACK_TRACES_MAX) {
-                stackTraces.add(new AssertionError("seed " + seed, failure));
+            for (Future<?> lane : running) {
+                lane.get();
             }
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("Cannot record the result of a seed", e.getCause());
+        } finally {
+            threads.shutdownNow();
         }
+        finish();
+    }
 
-        synchronized void requireNoFailure() {
-            if (failures.isEmpty()) {
+    /** Like {@link #run(History, Consumer)}, for histories that share a database. */
+    public <T> void runOneAtATime(History<T> history, Consumer<T> results) throws InterruptedException {
+        run(1, history, results);
+    }
+
+    /** Runs one seed after another. An endless history ends the lane, because it still occupies its CPU or database. */
+    private <T> void runLane(ExecutorService threads, long startNanos, History<T> history, Consumer<T> results)
+            throws InterruptedException {
+        do {
+            long index = started.getAndIncrement();
+            if (time == null && index >= countMax) {
                 return;
             }
-            AssertionError all = new AssertionError(failures.size() + " of " + Seeds.this + " failed: "
-                    + failures.keySet()
-                    + ". Run one alone with -D" + countProperty + "=1 -D" + firstProperty + "=" + failures.firstKey()
+            long seed = first + index;
+            try {
+                passed(threads.submit(() -> history.run(seed)).get(timeout.toMillis(), TimeUnit.MILLISECONDS), results);
+            } catch (ExecutionException e) {
+                failed(seed, e.getCause() == null ? e : e.getCause());
+            } catch (TimeoutException e) {
+                failed(seed, new AssertionError("The history did not end within " + timeout, e));
+                return;
+            }
+        } while (time == null || System.nanoTime() - startNanos < time.toNanos());
+    }
+
+    private synchronized <T> void passed(T result, Consumer<T> results) {
+        results.accept(result);
+        if (++passed % PROGRESS_EVERY == 0) {
+            System.out.println(this + " have run");
+        }
+    }
+
+    private synchronized void failed(long seed, Throwable failure) {
+        String message = failure.toString().replaceAll("[\\s\\p{Cntrl}]+", " ");
+        String line = "seed " + seed + ": " + message.substring(0, Math.min(message.length(), MESSAGE_CHARS_MAX));
+        failures.put(seed, line);
+        if (stackTraces.size() < STACK_TRACES_MAX) {
+            stackTraces.add(new AssertionError("seed " + seed, failure));
+        }
+        report("FAILED " + name.test() + ", " + line + "\n    " + name.command(seed));
+    }
+
+    private synchronized void finish() {
+        report("Ran " + name.test() + ": " + this + ", " + failures.size() + " failed");
+        if (!failures.isEmpty()) {
+            AssertionError all = new AssertionError(failures.size() + " of " + this + " failed: " + failures.keySet()
+                    + ". Repeat the first with: " + name.command(failures.firstKey())
                     + "\n" + String.join("\n", failures.values()));
             stackTraces.forEach(all::addSuppressed);
             throw all;
         }
+    }
+
+    private void report(String text) {
+        System.out.println(text);
+        if (reportFile != null) {
+            try {
+                Files.writeString(
+                        Path.of(reportFile), text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            } catch (IOException e) {
+                throw new UncheckedIOException("Cannot write " + reportFile, e);
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return count() + " seeds from " + first + " on";
     }
 }

@@ -11,32 +11,29 @@ import io.rowlock.store.coordinator.PostgresCoordinatorStore;
 import io.rowlock.store.metadata.PostgresMetadataStore;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
- * Compares the group, transaction and share stores in PostgreSQL with those in memory under random calls. {@code
- * -Drowlock.coordinator.histories=<n>} runs more histories, starting at {@code -Drowlock.coordinator.seed=<n>}.
+ * Compares the group, transaction and share stores in PostgreSQL with those in memory under random calls.
  *
  * <p>Calls run one at a time. Races, the positions of {@code rowlock.consume} and an operator's abort requests exist only in
  * PostgreSQL, and have their own tests.
  */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
-@BothTiers
 class CoordinatorStoreModelTest {
 
     private static final int STEPS = 200;
-    private static final int DEFAULT_HISTORIES = 4;
+    private static final int COUNTED_HISTORIES = 4;
 
-    /** The minimum count of each event in {@link #DEFAULT_HISTORIES} histories. A longer run needs proportionally more. */
+    /** The minimum count of each event in {@link #COUNTED_HISTORIES} histories. A longer run needs proportionally more. */
     private static final Map<String, Integer> MINIMUM_COUNTS = Map.ofEntries(
             Map.entry("claim continued a hold", 6),
             Map.entry("claim got no slot", 10),
@@ -87,40 +84,32 @@ class CoordinatorStoreModelTest {
     }
 
     @Test
-    @Timeout(3_600)
-    void behavesLikeTheInMemoryStores() throws SQLException {
-        long first = Long.getLong("rowlock.coordinator.seed", 0);
-        int histories = Integer.getInteger("rowlock.coordinator.histories", Tier.choose(DEFAULT_HISTORIES, 24));
+    @Simulation
+    void behavesLikeTheInMemoryStores() throws InterruptedException {
+        Seeds seeds = Seeds.of(8);
         Map<String, Integer> events = new TreeMap<>();
-        Map<Long, Throwable> failures = new TreeMap<>();
-        for (long seed = first; seed < first + histories; seed++) {
-            TestDatabase.empty(dataSource);
-            StorePair stores = new StorePair(new ComparedStore(metadata, groups, this::seenBy, this::elapse));
-            try {
-                new RandomHistory(seed, stores).run(STEPS);
-            } catch (AssertionError | RuntimeException e) {
-                failures.put(seed, new AssertionError(describe(seed, e, stores), e));
-            } finally {
-                metadata.detectRollbacks(LastSeenMetadata.NONE);
-            }
-            stores.events().forEach((event, count) -> events.merge(event, count, Integer::sum));
+        seeds.runOneAtATime(
+                this::run,
+                stores -> stores.events().forEach((event, count) -> events.merge(event, count, Integer::sum)));
+        System.getLogger(getClass().getName()).log(System.Logger.Level.INFO, "Compared {0}: {1}", seeds, events);
+        if (seeds.includeTheFixedOnes()) {
+            MINIMUM_COUNTS.forEach((event, minimum) -> assertThat(events.getOrDefault(event, 0))
+                    .as(event)
+                    .isGreaterThanOrEqualTo(minimum * (seeds.count() / COUNTED_HISTORIES)));
         }
-        if (!failures.isEmpty()) {
-            throw new AssertionError(
-                    "The stores differ with the seeds " + failures.keySet(),
-                    failures.values().iterator().next());
-        }
-        System.getLogger(getClass().getName())
-                .log(System.Logger.Level.INFO, "Compared {0} histories: {1}", histories, events);
-        MINIMUM_COUNTS.forEach((event, minimum) -> assertThat(events.getOrDefault(event, 0))
-                .as(event)
-                .isGreaterThanOrEqualTo(minimum * (histories / DEFAULT_HISTORIES)));
     }
 
-    private static String describe(long seed, Throwable failure, StorePair stores) {
-        String text = "-Drowlock.coordinator.histories=1 -Drowlock.coordinator.seed=" + seed + "\n"
-                + failure.getMessage() + "\nHistory:\n" + stores.history();
-        return text.replace("\0", "\\0");
+    private StorePair run(long seed) throws SQLException {
+        TestDatabase.empty(dataSource);
+        StorePair stores = new StorePair(new ComparedStore(metadata, groups, this::seenBy, this::elapse));
+        try {
+            new RandomHistory(seed, stores).run(STEPS);
+            return stores;
+        } catch (AssertionError | RuntimeException e) {
+            throw new AssertionError((e.getMessage() + "\nHistory:\n" + stores.history()).replace("\0", "\\0"), e);
+        } finally {
+            metadata.detectRollbacks(LastSeenMetadata.NONE);
+        }
     }
 
     private MetadataStore seenBy(LastSeenMetadata node) {
