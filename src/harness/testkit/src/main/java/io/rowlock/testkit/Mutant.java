@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -126,6 +128,15 @@ public final class Mutant extends ClassLoader {
                     };
                 }
             };
+        }
+    }
+
+    /** Replaces the changed classes in a jar, so that another process runs with the defect. */
+    public void writeInto(Path jar) throws IOException {
+        try (FileSystem files = FileSystems.newFileSystem(jar)) {
+            for (Map.Entry<String, byte[]> type : compiled.entrySet()) {
+                Files.write(files.getPath(type.getKey().replace('.', '/') + ".class"), type.getValue());
+            }
         }
     }
 
