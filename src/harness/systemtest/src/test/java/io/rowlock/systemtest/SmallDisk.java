@@ -1,9 +1,8 @@
 package io.rowlock.systemtest;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.project.RequiredTool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,21 +32,25 @@ final class SmallDisk implements AutoCloseable {
         this.filler = root.resolve("filler");
     }
 
-    /** Mounts one below {@code home}; skips the test where that is not permitted. */
+    /** Mounts one below {@code home}. Where that is not permitted, the test is skipped, or fails on CI. */
     static SmallDisk mount(Kind kind, Path home, int mebibytes) throws IOException {
         SmallDisk disk = new SmallDisk(home);
         CommandResult mounted = disk.mount(kind, mebibytes);
-        assumeTrue(
-                mounted.exitCode() == 0,
-                "a " + kind + " of " + mebibytes + " MiB cannot be mounted here, which takes root: "
-                        + mounted.err().strip());
+        RequiredTool.isThere(mounted.exitCode() == 0, "a small " + kind, advice(mounted));
         return disk;
     }
 
     /** As {@link #mount}, for a test that has something to do without it as well. */
     static Optional<SmallDisk> mountIfPermitted(Kind kind, Path home, int mebibytes) throws IOException {
         SmallDisk disk = new SmallDisk(home);
-        return disk.mount(kind, mebibytes).exitCode() == 0 ? Optional.of(disk) : Optional.empty();
+        CommandResult mounted = disk.mount(kind, mebibytes);
+        RequiredTool.warnUnlessThere(
+                mounted.exitCode() == 0, "a small " + kind + " for the full-disk fault", advice(mounted));
+        return mounted.exitCode() == 0 ? Optional.of(disk) : Optional.empty();
+    }
+
+    private static String advice(CommandResult mount) {
+        return "mounting needs root: " + mount.err().strip();
     }
 
     private CommandResult mount(Kind kind, int mebibytes) throws IOException {

@@ -13,15 +13,26 @@ public final class RequiredTool {
 
     /** @param advice how to get it, in brackets after its name */
     public static void isThere(boolean found, String tool, String advice) {
-        if (found) {
-            // The benchmarks come here too, and have no JUnit.
-            return;
+        // The benchmarks come here too, and have no JUnit.
+        if (!found) {
+            abort(failOnCi(tool, advice));
         }
+    }
+
+    /** For a test that can run in part without the tool. If it is missing, this logs a warning, or fails on CI. */
+    public static void warnUnlessThere(boolean found, String tool, String advice) {
+        if (!found) {
+            System.getLogger(RequiredTool.class.getName()).log(System.Logger.Level.WARNING, failOnCi(tool, advice));
+        }
+    }
+
+    /** Returns the message for other machines. */
+    private static String failOnCi(String tool, String advice) {
         String missing = tool + " is missing (" + advice + ")";
         if ("true".equals(System.getenv("CI"))) {
             throw new AssertionError(missing);
         }
-        abort(missing);
+        return missing;
     }
 
     public static boolean isOnPath(String program) {
