@@ -38,8 +38,7 @@ class BalancerTest {
     private static final String COUNTS = "SELECT replicas FROM rowlock.v_leaders ORDER BY node_id";
     private static final String MOVING = "SELECT count(*) FROM rowlock.v_reassignments";
 
-    private final RowlockProcess client =
-            RowlockProcess.in(TestServers.freshHome("scaler"), List.of("-XX:TieredStopAtLevel=1"), Map.of());
+    private final RowlockProcess client = TestServers.commandLine("scaler");
     private RowlockCluster cluster;
 
     @BeforeEach

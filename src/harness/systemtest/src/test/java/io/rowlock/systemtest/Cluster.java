@@ -48,7 +48,7 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
     static final int NODES = 3;
     private static final int SLOTS = 64;
     /** Each query opens a connection, for which PostgreSQL starts a process. */
-    private static final Duration QUERY_INTERVAL = Duration.ofMillis(100);
+    static final Duration QUERY_INTERVAL = Duration.ofMillis(100);
 
     private final String name;
     private final boolean linked;

@@ -9,8 +9,6 @@ import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -32,8 +30,7 @@ class CommandLineTest {
         assertThat(piped.exitCode()).as("%s", piped).isEqualTo(141);
         assertThat(piped.err()).doesNotContain("pipe");
 
-        RowlockProcess client =
-                RowlockProcess.in(TestServers.freshHome("consumer"), List.of("-XX:TieredStopAtLevel=1"), Map.of());
+        RowlockProcess client = TestServers.commandLine("consumer");
         try (RunningCommand consumer =
                 RunningCommand.start(client.commandLine("consume", name, "-g", name, "-b", server.bootstrap()))) {
             Wait.until("a record", () -> !consumer.outLines().isEmpty());

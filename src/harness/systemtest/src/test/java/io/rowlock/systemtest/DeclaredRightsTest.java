@@ -68,8 +68,7 @@ class DeclaredRightsTest {
     private static final String RIGHTS = "SELECT kind || key::text || value::text FROM rowlock.entry"
             + " WHERE kind IN ('acl', 'quota', 'scram-credential') OR kind LIKE 'owne%' ORDER BY 1";
 
-    private final RowlockProcess client =
-            RowlockProcess.in(TestServers.freshHome("apply-command"), List.of("-XX:TieredStopAtLevel=1"), Map.of());
+    private final RowlockProcess client = TestServers.commandLine("apply-command");
 
     @TempDir
     Path files;

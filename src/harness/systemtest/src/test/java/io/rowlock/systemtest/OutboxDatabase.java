@@ -59,7 +59,9 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
 
     /** Waits until the query's first column has these values. */
     void await(String sql, String... expected) {
-        Wait.await(sql).untilAsserted(() -> assertThat(query(sql)).containsExactly(expected));
+        Wait.await(sql)
+                .pollInterval(Cluster.QUERY_INTERVAL)
+                .untilAsserted(() -> assertThat(query(sql)).containsExactly(expected));
     }
 
     static OutboxDatabase withApplication(PostgresAccess admin, PostgresAccess owner, String role) {

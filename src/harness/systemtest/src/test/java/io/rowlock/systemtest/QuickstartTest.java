@@ -3,7 +3,6 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
@@ -12,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,10 +28,7 @@ class QuickstartTest {
 
     /** Shell code that defines {@code rowlock} as a client of this server. */
     static String definitions(ServerProcess server) {
-        String rowlock = RowlockProcess.in(
-                        TestServers.freshHome("command"), List.of("-XX:TieredStopAtLevel=1"), Map.of())
-                .commandLine()
-                .stream()
+        String rowlock = TestServers.commandLine("command").commandLine().stream()
                 .map(word -> "'" + word + "'")
                 .collect(Collectors.joining(" "));
         return "export ROWLOCK_CLI_BOOTSTRAP_SERVER=" + server.bootstrap() + "\nrowlock() { " + rowlock

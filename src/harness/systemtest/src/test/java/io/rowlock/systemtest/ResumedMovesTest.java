@@ -32,8 +32,7 @@ class ResumedMovesTest {
     @RegisterExtension
     static final Cluster cluster = Cluster.direct("resumed-moves", 4);
 
-    private final RowlockProcess client =
-            RowlockProcess.in(TestServers.freshHome("mover"), List.of("-XX:TieredStopAtLevel=1"), Map.of());
+    private final RowlockProcess client = TestServers.commandLine("mover");
 
     @Test
     void aRebalanceAndADrainResumeAndLoseNoRecord() {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresServer;
-import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
@@ -91,8 +90,7 @@ class RotatedSecretTest {
     }
 
     private static void rotate() {
-        CommandResult result = RowlockProcess.in(
-                        TestServers.freshHome("rotate-command"), List.of("-XX:TieredStopAtLevel=1"), Map.of())
+        CommandResult result = TestServers.commandLine("rotate-command")
                 .run("cluster", "rotate-secret", "--yes", "--timeout=2m", "-b", CLUSTER.bootstrap());
         assertThat(result.expectSuccess().out()).contains("Rotated the cluster secret");
     }

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -35,8 +34,7 @@ class SecuredSchemaCommandTest {
     private final SecuredNode node = new SecuredNode();
     private final Login alice = node.login("SASL_SSL", "SCRAM-SHA-512");
     private final int httpsPort = FreePorts.take();
-    private final RowlockProcess client =
-            RowlockProcess.in(TestServers.freshHome("schema-command"), List.of("-XX:TieredStopAtLevel=1"), Map.of());
+    private final RowlockProcess client = TestServers.commandLine("schema-command");
 
     @RegisterExtension
     final OutputOnFailure output = new OutputOnFailure(node.process());

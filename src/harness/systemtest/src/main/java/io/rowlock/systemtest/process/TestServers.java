@@ -27,6 +27,11 @@ public final class TestServers {
                 .withPostgresTemplate();
     }
 
+    /** The node's jar as the command line, for {@link RowlockProcess#run}. */
+    public static RowlockProcess commandLine(String name) {
+        return RowlockProcess.in(freshHome(name), ClassArchives.nodeOptions(), Map.of());
+    }
+
     /** An Apache Kafka broker that is not yet started, with its directory named after {@code name}. */
     public static KafkaProcess kafka(String name, Map<String, String> settings) {
         return KafkaProcess.in(freshHome(name), kafkaOptions(), settings);
