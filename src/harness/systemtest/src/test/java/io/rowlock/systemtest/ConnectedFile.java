@@ -137,9 +137,10 @@ final class ConnectedFile {
     }
 
     /** Returns when the topic has more than {@code count} committed lines. */
-    void awaitMoreInTopic(Brokers brokers, int count) {
+    void awaitMoreInTopic(Brokers brokers, int count, Runnable afterPoll) {
         Wait.await("more than " + count + " lines in " + topic())
                 .pollInterval(ConnectWorker.PAUSE)
+                .conditionEvaluationListener(poll -> afterPoll.run())
                 .until(() -> committed(brokers).size() > count);
     }
 
@@ -147,12 +148,13 @@ final class ConnectedFile {
      * Waits for the last line, and checks that the topic has each line once and in order. Only a lack of progress fails the wait: a
      * restarted worker may first wait for its predecessor's transaction to time out.
      */
-    void awaitExactlyOnceInTopic(Brokers brokers) {
+    void awaitExactlyOnceInTopic(Brokers brokers, Runnable afterPoll) {
         List<Integer> found = List.of();
         while (!found.contains(lines - 1)) {
             int before = found.size();
             found = Wait.await("more than " + before + " lines in " + topic())
                     .pollInterval(Duration.ofMillis(500))
+                    .conditionEvaluationListener(poll -> afterPoll.run())
                     .until(() -> committed(brokers), committed -> committed.size() > before);
         }
         assertThat(found).isEqualTo(IntStream.range(0, lines).boxed().toList());

@@ -8,7 +8,7 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TcpProxy;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.sql.Connection;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * Tests failover from a PostgreSQL primary to its synchronous standby. A node needs only the address of both to
  * continue.
  */
-@LongTier
+@SafetyTier
 class PostgresFailoverTest {
 
     @Test

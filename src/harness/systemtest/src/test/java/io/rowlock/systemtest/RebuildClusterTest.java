@@ -6,7 +6,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows docs/manage/rebuild.md on three nodes whose database comes back empty while they run. */
-@LongTier
+@SafetyTier
 class RebuildClusterTest {
     private static final int RECORDS = 50;
     private static final String SCHEMA = "SELECT 1 FROM pg_namespace WHERE nspname = 'rowlock'";

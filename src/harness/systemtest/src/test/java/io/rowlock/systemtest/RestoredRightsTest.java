@@ -7,7 +7,7 @@ import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.TestCertificate;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a revoked right does not return when PostgreSQL is restored and no node has a newer copy of the ACLs. */
-@LongTier
+@SafetyTier
 class RestoredRightsTest {
     private static final byte[] VALUE = {1};
     private static final Map<String, String> SETTINGS = Map.of(

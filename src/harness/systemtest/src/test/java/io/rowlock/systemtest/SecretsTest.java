@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a node never prints a password, whether its start succeeds or fails. */
-@LongTier
+@SafetyTier
 class SecretsTest {
     private static final Duration LIMIT = Duration.ofMinutes(4);
     private static final String WRONG = "n0t-the-one";

@@ -9,7 +9,7 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the commands of docs/deploy/standby-cluster.md on two clusters of one node each. */
-@LongTier
+@SafetyTier
 class StandbyClusterTest {
     private static final String ORDERS = "orders";
     private static final TopicPartition FIRST = new TopicPartition(ORDERS, 0);
@@ -163,6 +163,7 @@ class StandbyClusterTest {
         List<String> before = records(primary);
         run("Return after a failover", 0);
         Wait.await("the link names the extra tail")
+                .pollInterval(Cluster.QUERY_INTERVAL)
                 .untilAsserted(() -> assertThat(query(primary, "SELECT problems FROM rowlock.v_links")
                                 .toString())
                         .contains(ORDERS, copiedEnd));
@@ -238,6 +239,7 @@ class StandbyClusterTest {
     private static void awaitCopy(RowlockProcess source, RowlockProcess copy) {
         List<String> expected = records(source);
         Wait.await("the copy is complete")
+                .pollInterval(Cluster.QUERY_INTERVAL)
                 .untilAsserted(() -> assertThat(records(copy)).isEqualTo(expected));
     }
 
@@ -267,6 +269,8 @@ class StandbyClusterTest {
     }
 
     private static void awaitRows(RowlockProcess node, String sql, String... rows) {
-        Wait.await(sql).untilAsserted(() -> assertThat(query(node, sql)).containsExactly(rows));
+        Wait.await(sql)
+                .pollInterval(Cluster.QUERY_INTERVAL)
+                .untilAsserted(() -> assertThat(query(node, sql)).containsExactly(rows));
     }
 }
