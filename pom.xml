@@ -119,7 +119,7 @@
     <!-- The releases that this build must stay compatible with: see docs/contributing/releases.md. -->
     <release.records>${maven.multiModuleProjectDirectory}/src/harness/release</release.records>
 
-    <!-- To compile without lint: -Dlint.warnings=-nowarn -Dlint.errorprone=-Xlint:none -->
+    <!-- These apply with -Dlint. -->
     <lint.warnings>-Werror</lint.warnings>
     <lint.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:AnnotateFormatMethod:OFF -Xep:EffectivelyPrivate:OFF -Xep:AssignmentExpression:OFF</lint.errorprone>
 
@@ -138,6 +138,10 @@
     <!-- The profiles "safety" and "long" select the other tiers: see docs/contributing/testing.md. -->
     <test.tier>default</test.tier>
     <test.groups>!safety &amp; !long</test.groups>
+    <!-- Replaces test.groups in the modules whose unmarked tests belong to the safety tier. -->
+    <harness.groups>default &amp; !safety &amp; !long</harness.groups>
+    <!-- Replaces skipTests in the modules with simulations, which .ci/run tests beside the others. -->
+    <engine.skipTests>false</engine.skipTests>
   </properties>
 
   <dependencyManagement>
@@ -706,7 +710,7 @@
   </build>
 
   <profiles>
-    <!-- Builds jars only: no test is compiled, and Error Prone, NullAway and the format and API checks do not run. -->
+    <!-- Builds jars only: no test is compiled. -->
     <profile>
       <id>quickly</id>
       <activation>
@@ -716,6 +720,18 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+
+    <!-- Error Prone, NullAway and the format and API checks run only with -Dlint, as in CI. -->
+    <profile>
+      <id>without-lint</id>
+      <activation>
+        <property>
+          <name>!lint</name>
+        </property>
+      </activation>
+      <properties>
         <japicmp.skip>true</japicmp.skip>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
@@ -740,12 +756,23 @@
                     <goal>compile</goal>
                   </goals>
                 </execution>
+                <execution>
+                  <id>default-testCompile</id>
+                  <phase>none</phase>
+                </execution>
+                <execution>
+                  <id>test-compile-without-checks</id>
+                  <phase>test-compile</phase>
+                  <goals>
+                    <goal>testCompile</goal>
+                  </goals>
+                </execution>
               </executions>
             </plugin>
           </plugins>
         </pluginManagement>
         <plugins>
-          <!-- Without its list of inputs the next normal build compiles, and so checks, the classes that this build wrote. -->
+          <!-- Without its list of inputs the next build with -Dlint compiles, and so checks, the classes that this build wrote. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-clean-plugin</artifactId>
@@ -763,7 +790,7 @@
                     <fileset>
                       <directory>${project.build.directory}/maven-status</directory>
                       <includes>
-                        <include>**/default-compile/inputFiles.lst</include>
+                        <include>**/default-*/inputFiles.lst</include>
                       </includes>
                     </fileset>
                   </filesets>
@@ -775,12 +802,26 @@
       </build>
     </profile>
 
-    <!-- The simulations with all their seeds, faults on real processes, and upgrades. -->
+    <!-- An unmarked test that -Dtest names runs without a profile, in any module. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <harness.groups>!safety &amp; !long</harness.groups>
+      </properties>
+    </profile>
+
+    <!-- The simulations, the harness, faults on real processes, and upgrades. -->
     <profile>
       <id>safety</id>
       <properties>
         <test.tier>safety</test.tier>
-        <test.groups>(safety | both-tiers) &amp; !long</test.groups>
+        <test.groups>safety &amp; !long</test.groups>
+        <harness.groups>(safety | !default) &amp; !long</harness.groups>
         <simulation.tuning>${light.optimizing.jit} -Xms1g</simulation.tuning>
         <simulation.forks>1</simulation.forks>
         <!-- In this order the slowest system tests start early, and only one test waits for the build of each release. -->
@@ -793,7 +834,8 @@
       <id>long</id>
       <properties>
         <test.tier>long</test.tier>
-        <test.groups>long | safety | both-tiers</test.groups>
+        <test.groups>long | safety</test.groups>
+        <harness.groups>long | safety | !default</harness.groups>
         <simulation.tuning>${light.optimizing.jit} -Xms1g</simulation.tuning>
         <simulation.forks>1</simulation.forks>
       </properties>
@@ -811,6 +853,7 @@
         <exec.skip>true</exec.skip>
         <japicmp.skip>true</japicmp.skip>
         <maven.antrun.skip>true</maven.antrun.skip>
+        <maven.clean.skip>true</maven.clean.skip>
         <maven.main.skip>true</maven.main.skip>
         <maven.resources.skip>true</maven.resources.skip>
         <mdep.skip>true</mdep.skip>

@@ -15,6 +15,7 @@
   <description>The engine: Kafka's wire protocol and APIs, security, the outbox relay, and the assembly of all parts</description>
 
   <properties>
+    <skipTests>${engine.skipTests}</skipTests>
     <test.forks>${simulation.forks}</test.forks>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>

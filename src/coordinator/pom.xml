@@ -15,6 +15,7 @@
   <description>The coordinators of groups, transactions and share-partitions</description>
 
   <properties>
+    <skipTests>${engine.skipTests}</skipTests>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>
 

@@ -15,6 +15,7 @@
   <description>The replicas of a node's partitions, and their replication</description>
 
   <properties>
+    <skipTests>${engine.skipTests}</skipTests>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>
 

@@ -14,6 +14,10 @@
   <name>Rowlock :: bench</name>
   <description>Benchmarks side by side with Apache Kafka</description>
 
+  <properties>
+    <test.groups>${harness.groups}</test.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>

@@ -15,6 +15,7 @@
   <description>Contract tests that run on both this connector and SmallRye's Kafka connector</description>
 
   <properties>
+    <test.groups>${harness.groups}</test.groups>
     <test.forks>3</test.forks>
   </properties>
 

@@ -15,6 +15,7 @@
   <description>What applications build on, held against Kafka's own clients and brokers; tests alone</description>
 
   <properties>
+    <test.groups>${harness.groups}</test.groups>
     <test.forks>3</test.forks>
   </properties>
 

@@ -14,6 +14,10 @@
   <name>Rowlock :: deployment</name>
   <description>Tests that build, validate and run the contents of docker/ and kubernetes/</description>
 
+  <properties>
+    <test.groups>${harness.groups}</test.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.kubernetes</groupId>

@@ -14,6 +14,10 @@
   <name>Rowlock :: distribution</name>
   <description>Tests that use the archive and the published libraries outside the checkout</description>
 
+  <properties>
+    <test.groups>${harness.groups}</test.groups>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.rowlock</groupId>

@@ -15,6 +15,7 @@
   <description>A native-image command for tests, made of GraalVM's builder from Maven Central and a plain JDK 25</description>
 
   <properties>
+    <test.groups>${harness.groups}</test.groups>
     <graalvm.version>25.0.2</graalvm.version>
   </properties>
 

@@ -3,8 +3,6 @@ package io.rowlock.broker.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.ResourceLeakDetector;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,8 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Drowlock.fuzz.input=<file>} sends what a failed run has written.
  */
 class ListenerFuzzTest {
-    private static final Duration TIME =
-            Duration.parse(System.getProperty("rowlock.fuzz.time", Tier.choose("PT5S", "PT30S")));
+    private static final Duration TIME = Duration.parse(System.getProperty("rowlock.fuzz.time", "PT30S"));
     private static final long SEED = Long.getLong("rowlock.fuzz.seed", 1);
     private static final int CLIENTS = 2;
     private static final int STEPS_PER_TIDYING = 1_000;
@@ -61,7 +58,6 @@ class ListenerFuzzTest {
     }
 
     @Test
-    @BothTiers
     void whateverIsSentHarmsNobody() throws Exception {
         Corpus corpus = seeded();
         long end = System.nanoTime() + TIME.toNanos();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.DefaultTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "groups of the classic protocol with every assignor")
+@DefaultTier
 class ConsumerGroupTest {
     private static final String RANGE = "org.apache.kafka.clients.consumer.RangeAssignor";
     private static final String ROUND_ROBIN = "org.apache.kafka.clients.consumer.RoundRobinAssignor";

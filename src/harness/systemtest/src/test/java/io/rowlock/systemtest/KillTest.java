@@ -3,8 +3,7 @@ package io.rowlock.systemtest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Arrays;
@@ -29,12 +28,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests that records survive several restarts after SIGKILL. Five idempotent producers, one per codec, send records of
  * mixed sizes. Afterwards every record is present once, in send order, at its acknowledged offset.
  */
-@BothTiers
+@SafetyTier
 class KillTest {
     private static final int PRODUCERS = 5;
-    private static final int RECORDS_OF_EACH = Tier.choose(40_000, 200_000);
+    private static final int RECORDS_OF_EACH = 200_000;
     private static final int PARTITIONS = 6;
-    private static final int KILLS = Tier.choose(2, 5);
+    private static final int KILLS = 5;
 
     private static final ServerProcess server = Target.current().create("kill", Map.of());
 
@@ -52,8 +51,7 @@ class KillTest {
     void everyAcknowledgedRecordIsThereOnceAndInOrder() throws InterruptedException {
         server.start();
         // Small segments, so that every restart recovers several files of a partition.
-        String topic =
-                Clients.topic(server, "killed", PARTITIONS, Map.of("segment.bytes", Tier.choose("1048576", "8388608")));
+        String topic = Clients.topic(server, "killed", PARTITIONS, Map.of("segment.bytes", "8388608"));
         NumberedRecords records = new NumberedRecords(topic, PARTITIONS);
         for (long[] ofOne : offsets) {
             Arrays.fill(ofOne, -1);

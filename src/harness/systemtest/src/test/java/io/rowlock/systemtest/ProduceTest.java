@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.DefaultTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a stock consumer receives exactly what a stock producer sends. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "producers: idempotent ones, all codecs, every acks")
+@DefaultTier
 class ProduceTest {
     /** Bytes of a batch with one record without key and headers, beside a value of about a megabyte: 61 of batch header, 11 of record. */
     private static final int OVERHEAD_OF_ONE_BIG_RECORD = 72;

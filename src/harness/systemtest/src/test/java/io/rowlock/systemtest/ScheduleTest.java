@@ -9,8 +9,7 @@ import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -142,10 +141,10 @@ class ScheduleTest {
     }
 
     @Test
-    @BothTiers
+    @SafetyTier
     void aRecordThatRacesWithItsCancelHasOneFate() throws SQLException {
         broker.createTopic("raced", 1);
-        int count = Tier.choose(400, 4_000);
+        int count = 4_000;
         shop.run("SELECT rowlock.schedule('raced-' || i, now() + i * interval '2 ms', 'raced', NULL, i::text)"
                 + " FROM generate_series(1, " + count + ") AS i");
         List<String> fates = new ArrayList<>();

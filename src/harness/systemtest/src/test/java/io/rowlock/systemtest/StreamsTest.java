@@ -6,8 +6,7 @@ import io.rowlock.systemtest.StreamsInput.Kind;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.streams.StreamsTopics;
-import io.rowlock.testkit.tier.BothTiers;
-import io.rowlock.testkit.tier.Tier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.HashMap;
 import java.util.List;
@@ -41,9 +40,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         version = "4.4.0",
         what =
                 "word count, windows, suppression, sessions, joins of tables and streams, at least once; applications and broker killed and restarted, standby replicas, application reset")
-@BothTiers
+@SafetyTier
 class StreamsTest {
-    private static final boolean WITH_FAULTS = Tier.choose(false, true);
     private static final int KILLS = Integer.getInteger("rowlock.systemtest.streams-kills", 1);
     private static final String APPLICATION = "regatta";
     private static final List<String> STORES = List.of(
@@ -100,12 +98,10 @@ class StreamsTest {
             try {
                 StreamsOutput.createTopics(admin, 1);
                 isRightFromTheStart(first, progress);
-                if (WITH_FAULTS) {
-                    isRightWithAStateThatWasRestored(first, progress);
-                    nothingIsMissingAfterKillsAmidWork(first, progress);
-                    anotherTakesOver(second, third, progress);
-                    isRightAfterAReset(admin, third, progress);
-                }
+                isRightWithAStateThatWasRestored(first, progress);
+                nothingIsMissingAfterKillsAmidWork(first, progress);
+                anotherTakesOver(second, third, progress);
+                isRightAfterAReset(admin, third, progress);
             } catch (AssertionError | RuntimeException e) {
                 e.addSuppressed(new IllegalStateException(first + "\n" + second + "\n" + third));
                 throw e;

@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.rowlock.systemtest.differential.DifferentialRun.Finding;
-import io.rowlock.testkit.tier.BothTiers;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.SafetyTier;
-import io.rowlock.testkit.tier.Tier;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,12 +24,11 @@ import org.junit.jupiter.api.Test;
  * {@code -Drowlock.systemtest.differential.seed=<n>} begins at another one than the first, and
  * {@code -Drowlock.systemtest.differential.steps=<n>} makes each longer.
  */
-@BothTiers
+@SafetyTier
 class DifferentialTest {
     private static final long FIRST = Long.getLong("rowlock.systemtest.differential.seed", 1);
-    private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", Tier.choose(4, 20));
+    private static final int SEEDS = Integer.getInteger("rowlock.systemtest.differential.seeds", 20);
     private static final int STEPS = Integer.getInteger("rowlock.systemtest.differential.steps", 60);
-    private static final int SEEDS_PER_TRANSACTION_SEQUENCE = Tier.choose(2, 1);
     private static final int SHRINKING_TRIES = 80;
 
     @Test
@@ -57,9 +54,7 @@ class DifferentialTest {
             check(run, FIRST, Generator.everyTransaction(FIRST, versions, true));
             for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
                 check(run, seed, Generator.sequence(seed, STEPS, versions));
-                if (seed % SEEDS_PER_TRANSACTION_SEQUENCE == 0) {
-                    check(run, seed, Generator.transactions(seed, STEPS, versions));
-                }
+                check(run, seed, Generator.transactions(seed, STEPS, versions));
             }
             System.out.println("compared " + run.compared());
             System.out.println("accepted " + run.accepted());
@@ -129,7 +124,6 @@ class DifferentialTest {
     }
 
     @Test
-    @SafetyTier
     void bothManageDelegationTokensAlike() {
         try (BrokerPair pair = BrokerPair.startSecured()) {
             assertSameTranscript(pair, DelegationTokenFlow::withLogins);
@@ -194,7 +188,7 @@ class DifferentialTest {
                 %s
             after these requests, of %d:
                 %s
-            Once more: -Dtest=DifferentialTest -Drowlock.systemtest.differential.seed=%d -Drowlock.systemtest.differential.seeds=1 \
+            Once more: -Plong -Dtest=DifferentialTest -Drowlock.systemtest.differential.seed=%d -Drowlock.systemtest.differential.seeds=1 \
             -Drowlock.systemtest.differential.steps=%d\
             """.formatted(seed, finding, sequence.size(), requests, seed, STEPS);
     }

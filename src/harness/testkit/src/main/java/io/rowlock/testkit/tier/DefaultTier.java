@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Runs a test in the default tier, and larger in the safety tier. The test takes its size from {@link Tier#choose}. */
+/** Runs a test of the harness in the default tier instead of the safety tier. It must be quick, and need only Java and Maven. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
-@Tag("both-tiers")
-public @interface BothTiers {}
+@Tag("default")
+public @interface DefaultTier {}
