@@ -12,7 +12,7 @@
 
   <artifactId>rowlock-connector</artifactId>
   <name>Rowlock :: connector</name>
-  <description>The connector `rowlock` for MicroProfile Reactive Messaging</description>
+  <description>The connector `rowlock` for SmallRye Reactive Messaging</description>
 
   <dependencies>
     <dependency>
