@@ -22,7 +22,8 @@ final class QuickResults {
             List.of("defaults-1000", BenchWorkload.MB_PER_SECOND),
             List.of("defaults-replicated", BenchWorkload.MB_PER_SECOND),
             List.of("defaults-latency", WarmClientWorkload.P99),
-            List.of("defaults-consume", WarmClientWorkload.TOTAL_CPU));
+            List.of("defaults-consume", WarmClientWorkload.TOTAL_CPU),
+            List.of("defaults-slow-sync", BenchWorkload.MB_PER_SECOND));
 
     /** One measure of one case. */
     record Figure(BenchCase benchCase, String measure, Spread ours, Spread theirs) {

@@ -50,6 +50,8 @@ class ResultsPageTest {
         finished.add(Side.RIGHT.of("defaults-1k"), PairedRuns.withScale(1, 2, 200));
         finished.add(Side.LEFT.of("defaults-latency"), PairedRuns.withScale(1, 12, 3));
         finished.add(Side.RIGHT.of("defaults-latency"), PairedRuns.withScale(1, 16, 3));
+        finished.add(Side.LEFT.of("defaults-slow-sync"), PairedRuns.withScale(1, 1, 100));
+        finished.add(Side.RIGHT.of("defaults-slow-sync"), PairedRuns.withScale(1, 2, 190));
 
         Map<String, String> files = new HashMap<>();
         ResultsPage.files(finished)
@@ -58,7 +60,9 @@ class ResultsPageTest {
         assertThat(files.get("benchmarks.md"))
                 .contains("| 180 (180 to 180) | 200 (200 to 200) | 0.90 |", "Measured on machine 2;")
                 .doesNotContain("machine 1");
-        assertThat(files.get("README.md")).contains("| higher | 180 | 200 |", "| lower | 12.0 | 16.0 |");
+        assertThat(files.get("README.md"))
+                .contains("| higher | 180 | 200 |", "| lower | 12.0 | 16.0 |")
+                .contains("2 ms added to each sync | throughput, MB/s | higher | 100 | 190 |");
         assertThat(files.get("defaults.svg")).contains("defaults-1k: CPU, s per GB", ">0.90<");
     }
 }
