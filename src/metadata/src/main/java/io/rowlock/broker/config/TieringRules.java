@@ -85,7 +85,9 @@ public final class TieringRules {
             throw invalid(
                     local,
                     "When `remote.log.copy.disable` is set to true, the `" + local.name() + "` and `" + total.name()
-                            + "` must be set to the identical value because there will be no more logs copied to the remote storage.");
+                            + "` must be set to the identical value because there will be no more logs copied to the remote storage."
+                            + " Set `" + local.name() + "` to -2. Lowering `" + total.name()
+                            + "` would also delete records from the bucket.");
         }
     }
 

@@ -57,6 +57,7 @@ class TieringRulesTest {
             retention.ms=5 local.retention.ms=-1                 | must not be -1 as retention.ms value is set as 5.
             remote.log.copy.disable=true local.retention.ms=5    | `local.retention.ms` and `retention.ms` must be set
             remote.log.copy.disable=true local.retention.bytes=5 | `local.retention.bytes` and `retention.bytes` must be set
+            remote.log.copy.disable=true local.retention.bytes=5 | Set `local.retention.bytes` to -2. Lowering `retention.bytes`
             """)
     void inconsistentValuesAreRejectedOnlyWhileTheTopicIsTiered(String pairs, String message) {
         assertThatThrownBy(() -> TieringRules.check(TIERED, tiered(pairs), BUCKET, true))
