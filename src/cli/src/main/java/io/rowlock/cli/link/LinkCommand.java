@@ -151,7 +151,9 @@ public final class LinkCommand extends ClientCommand {
     @Command(
             description = {
                 "Verify that nothing is missing, and make the link's topics writable.",
-                "First stop the writes in the source: with a DENY ACL in Kafka, or with link seal in Rowlock."
+                "First stop the writes in the source: with a DENY ACL in Kafka, or with link seal in Rowlock.",
+                "With allow.everyone.if.no.acl.found=true, a DENY can also lock out readers."
+                        + " See docs/deploy/migrating-from-kafka.md."
             })
     int promote(@Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin PromotionOptions promotion) {
         return run(session -> {

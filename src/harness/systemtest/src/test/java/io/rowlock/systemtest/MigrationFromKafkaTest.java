@@ -114,7 +114,8 @@ class MigrationFromKafkaTest {
         theCopyIsReadOnly();
         killBothSidesWhileWriting();
 
-        step(5).expectSuccess();
+        shell(PageRun.code(page.substring(page.indexOf("With either setting")), "sh"))
+                .expectSuccess();
         Wait.await("Kafka denies writes")
                 .untilAsserted(() -> assertThat(aclsOf(source.kafka()))
                         .anyMatch(acl -> acl.entry().permissionType() == AclPermissionType.DENY));
