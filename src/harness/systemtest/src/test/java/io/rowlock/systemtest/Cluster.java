@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.message.FindCoordinatorRequestData;
 import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -207,6 +208,8 @@ final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallback, Tes
     void awaitInSync(String topic) {
         try (Admin admin = Clients.admin(this)) {
             Wait.await("all replicas are in sync")
+                    // The node that responds may not know a new topic yet.
+                    .ignoreExceptionsMatching(e -> e.getCause() instanceof UnknownTopicOrPartitionException)
                     .pollInterval(Duration.ofMillis(100))
                     .until(() -> {
                         TopicDescription description = Clients.get(admin.describeTopics(List.of(topic))
