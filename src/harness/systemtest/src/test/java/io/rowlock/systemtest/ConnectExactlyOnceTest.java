@@ -19,6 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @SafetyTier
 class ConnectExactlyOnceTest {
     private static final int LINES = 5_000;
+    private static final int RESTARTS_MAX = 3;
     private static final Map<String, String> WORKER = Map.of(
             "group.id", "exactly-once",
             "exactly.once.source.support", "enabled",
@@ -37,7 +38,9 @@ class ConnectExactlyOnceTest {
     static final OutputOnFailure OUTPUT = new OutputOnFailure(server);
 
     private final ConnectedFile file = new ConnectedFile("once");
-    private boolean restarted;
+
+    /** Since the last start of the worker. */
+    private int restarts;
 
     @AfterAll
     static void close() {
@@ -70,7 +73,7 @@ class ConnectExactlyOnceTest {
         file.appendWithFiller(LINES);
         worker.create(file.sourceConnector(), source);
         file.awaitExactlyOnceInTopic(server, watchTask);
-        if (!restarted) {
+        if (restarts == 0) {
             assertThat(worker.errors()).isEmpty();
         }
 
@@ -83,6 +86,7 @@ class ConnectExactlyOnceTest {
         file.appendWithFiller(LINES);
         file.awaitMoreInTopic(server, 2 * LINES, watchTask);
         worker.kill();
+        restarts = 0;
         file.appendWithFiller(LINES);
         worker.start();
         file.awaitExactlyOnceInTopic(server, watchTask);
@@ -90,11 +94,14 @@ class ConnectExactlyOnceTest {
 
     /**
      * Kafka's producer checks for unsent batches before it takes the next request. If its thread stalls in between, the task can send
-     * records and commit, and EndTxn overtakes the records. Any broker rejects that, and the task fails. The test restarts it once, as an
+     * records and commit, and EndTxn overtakes the records. The broker rejects that, and the task fails. The test restarts it, as an
      * operator would, and still requires each line exactly once.
      */
     private void restartAfterEarlyCommit(ConnectWorker worker) {
-        if (restarted || worker.errors().isEmpty()) {
+        long failuresWithUnsentRecords = worker.errors().stream()
+                .filter(line -> line.contains("Aborting producer batches due to fatal error"))
+                .count();
+        if (failuresWithUnsentRecords == restarts) {
             return;
         }
         String task = "/connectors/" + file.sourceConnector() + "/tasks/0";
@@ -102,7 +109,8 @@ class ConnectExactlyOnceTest {
         if (status.contains("InvalidTxnStateException")) {
             System.out.println("Restarting the failed task: " + status);
             assertThat(worker.ask("POST", task + "/restart", "")).isEmpty();
-            restarted = true;
+            restarts++;
+            assertThat(restarts).as("restarts of the task").isLessThanOrEqualTo(RESTARTS_MAX);
         }
     }
 }
