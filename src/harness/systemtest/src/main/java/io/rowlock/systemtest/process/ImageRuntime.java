@@ -22,8 +22,8 @@ record ImageRuntime(List<String> launcher) {
     /** Java does not start unless the cache's objects fit into the initial heap, which is small on a small machine. */
     private static final String INITIAL_HEAP = "-Xms256m";
 
-    /** The runtime for the nodes of a cluster. Empty outside the safety tier, and on a machine without that Java. */
-    static Optional<ImageRuntime> forClusters() {
+    /** Empty outside the safety tier, and on a machine without that Java. */
+    static Optional<ImageRuntime> ofThisTier() {
         if (!Tier.isSafety() || NativeExecutable.configured().isPresent()) {
             return Optional.empty();
         }

@@ -77,7 +77,7 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
         settings.putIfAbsent(BALANCER, "false");
         postgres.access().nodeSettings().forEach(settings::putIfAbsent);
         RowlockProcess node = RowlockProcess.in(home.resolve("node-" + id), jvmOptions, settings);
-        ImageRuntime.forClusters().ifPresent(node::useRuntime);
+        ImageRuntime.ofThisTier().ifPresent(node::useRuntime);
         nodes.add(node);
     }
 

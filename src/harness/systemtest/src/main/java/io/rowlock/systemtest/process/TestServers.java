@@ -21,10 +21,13 @@ public final class TestServers {
         return home;
     }
 
-    /** A node that is not yet started, with its directory named after {@code name}. */
+    /** A node that is not yet started, with its directory named after {@code name}. With JVM options, it runs on the build's Java. */
     public static RowlockProcess node(String name, Map<String, String> settings, String... jvmOptions) {
-        return RowlockProcess.in(freshHome(name), nodeOptions(jvmOptions), settings)
-                .withPostgresTemplate();
+        RowlockProcess node = RowlockProcess.in(freshHome(name), nodeOptions(jvmOptions), settings);
+        if (jvmOptions.length == 0) {
+            ImageRuntime.ofThisTier().ifPresent(node::useRuntime);
+        }
+        return node.withPostgresTemplate();
     }
 
     /** The node's jar as the command line, for {@link RowlockProcess#run}. */
