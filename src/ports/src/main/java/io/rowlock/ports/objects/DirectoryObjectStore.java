@@ -261,6 +261,7 @@ public final class DirectoryObjectStore implements ObjectStore {
     private static IOException notMounted() {
         return new IOException(
                 "the directory is missing or empty. Mount its volume, or copy the bucket's files into it."
+                        + " They are the only copy of evicted records."
                         + " To start with an empty bucket, create the subdirectory " + UPLOADS);
     }
 
