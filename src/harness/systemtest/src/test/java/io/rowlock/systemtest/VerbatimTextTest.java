@@ -26,6 +26,9 @@ import org.junit.jupiter.api.Test;
 @SafetyTier
 class VerbatimTextTest {
 
+    /** Any option keeps a node off the image's Java, whose default charset does not depend on the locale. */
+    private static final String ON_THE_BUILDS_JAVA = "-Xmx256m";
+
     private static final String PASSWORD = "wq7$$L\u00fc2";
 
     /** The shell writes the bytes, because this JVM's locale may lack the characters. */
@@ -35,7 +38,7 @@ class VerbatimTextTest {
     void inTheLocaleC() throws SQLException {
         assumeTrue(Target.current() == Target.ROWLOCK);
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("verbatim-postgres"));
-                RowlockProcess node = TestServers.node("verbatim", settings(postgres));
+                RowlockProcess node = TestServers.node("verbatim", settings(postgres), ON_THE_BUILDS_JAVA);
                 RunningCommand running =
                         RunningCommand.start(shell("ROWLOCK_SECURITY_ADMIN_PASSWORD=" + SHELL_PASSWORD, "", node))) {
             awaitLine(running, "serves Kafka clients");
