@@ -47,7 +47,7 @@ final class FaultRound {
             }
             for (int node : faults.shuffledNodes()) {
                 work.mark();
-                timeline.add("node " + node + " restarted by plan");
+                timeline.add("node " + node + " restarted after a controlled shutdown");
                 cluster.node(node).stop();
                 cluster.node(node).start();
                 cluster.awaitInSync(topic);
