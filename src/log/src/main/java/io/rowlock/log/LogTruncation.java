@@ -86,7 +86,8 @@ final class LogTruncation {
     void rollBackFailedWrite(List<ActiveSegment> unfinished, LogConfig config) throws IOException {
         SegmentTruncator truncator = new SegmentTruncator(environment, directory, config);
         TruncationMarker.create(disk, directory);
-        truncator.deleteUnfinished(unfinished);
+        truncator.deleteUnfinished(
+                contents.view().segmentBaseOffset(contents.view().segmentCount() - 1), unfinished);
         LeaderEpochs before = contents.view().epochs();
         apply(truncator.truncateUnpublished(contents.view()));
         finish(before);

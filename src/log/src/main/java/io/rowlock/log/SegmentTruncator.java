@@ -2,7 +2,6 @@ package io.rowlock.log;
 
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.SegmentFile;
-import io.rowlock.log.recovery.LogRecovery;
 import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.log.recovery.SegmentLoader;
 import io.rowlock.log.segment.ActiveSegment;
@@ -135,10 +134,10 @@ final class SegmentTruncator {
     }
 
     /** Deletes segments that were never published. */
-    void deleteUnfinished(List<ActiveSegment> segments) throws IOException {
+    void deleteUnfinished(long keptBase, List<ActiveSegment> segments) throws IOException {
         for (int i = segments.size() - 1; i >= 0; i--) {
             segments.get(i).file().release();
-            LogRecovery.deleteSegment(disk, directory, segments.get(i).baseOffset());
+            SegmentGaps.deleteLast(disk, directory, keptBase, segments.get(i).baseOffset());
         }
         if (!segments.isEmpty()) {
             // A segment behind a hole must not return after the one before it has lost its tail.

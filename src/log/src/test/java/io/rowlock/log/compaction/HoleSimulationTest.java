@@ -1,6 +1,7 @@
 package io.rowlock.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -51,6 +52,17 @@ class HoleSimulationTest {
         }
     }
 
+    @Test
+    void aCrashDuringTheRollbackOfAWriteLeavesNoGap() throws IOException {
+        try (QuietLog unused = new QuietLog("io.rowlock")) {
+            int crashes = 0;
+            for (int seed = 0; seed < 2_000; seed++) {
+                crashes += new History(seed).crashInARollback() ? 1 : 0;
+            }
+            assertThat(crashes).isPositive();
+        }
+    }
+
     private static final class History {
 
         private static final int STEPS = 60;
@@ -93,6 +105,27 @@ class HoleSimulationTest {
             return crashes + recover();
         }
 
+        /** One write spans several segments, and fills the disk. Returns whether its rollback has crashed. */
+        boolean crashInARollback() throws IOException {
+            ByteBuf batches = Unpooled.buffer();
+            for (long end = 0; keyed.size() < 4; ) {
+                ByteBuf batch = nextBatch(end);
+                end = new RecordBatch(batch).nextOffset();
+                batches.writeBytes(batch);
+            }
+            disk.setCapacity(disk.usedBytes() + batches.readableBytes() - 1);
+            assertThatThrownBy(() -> log.appendAsFollower(batches)).isInstanceOf(LogFailedException.class);
+            disk.setCapacity(Long.MAX_VALUE);
+            mayCrash(1_000);
+            try {
+                log.rollBackFailedWrite();
+                return false;
+            } catch (SimulatedCrashException | LogFailedException crash) {
+                recover();
+                return true;
+            }
+        }
+
         private void mayCrash(int perMille) {
             if (random.chance(perMille)) {
                 disk.crashAtOperation(1 + random.nextInt(60));
@@ -102,7 +135,7 @@ class HoleSimulationTest {
         private void step() throws IOException {
             int choice = random.nextInt(100);
             if (choice < 60) {
-                append();
+                log.appendAsFollower(nextBatch(log.view().logEndOffset()));
             } else if (choice < 75) {
                 sync();
             } else if (choice < 87) {
@@ -116,9 +149,9 @@ class HoleSimulationTest {
             }
         }
 
-        private void append() throws IOException {
+        private ByteBuf nextBatch(long end) {
             long[] gaps = {0, 0, 0, 0, 5, Integer.MAX_VALUE - 2L, Integer.MAX_VALUE, 3L * Integer.MAX_VALUE};
-            long base = log.view().logEndOffset() + gaps[random.nextInt(gaps.length)];
+            long base = end + gaps[random.nextInt(gaps.length)];
             boolean hasKeys = random.chance(600);
             RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE)
                     .baseOffset(base)
@@ -130,7 +163,7 @@ class HoleSimulationTest {
             if (hasKeys) {
                 keyed.add(base);
             }
-            log.appendAsFollower(batch.build());
+            return batch.build();
         }
 
         private void sync() throws IOException {
