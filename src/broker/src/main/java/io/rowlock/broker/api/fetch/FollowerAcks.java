@@ -98,8 +98,8 @@ final class FollowerAcks {
      * False if one of the logs has deleted the record before the fetch offset, and with it that record's epoch.
      *
      * <p>A follower that ends at the leader's log start may end with uncommitted records of a former leader, which would stay in its
-     * producer state. An empty follower that starts above it, and within this epoch, may have missed an unclean election. It then
-     * lacks the records that this leader has written below that offset.
+     * producer state. An empty follower that starts above it may have missed an unclean election. It then
+     * lacks the records that a later leader has written below that offset.
      */
     private static boolean canCompare(PartitionView view, FetchPartition requested) {
         LogSnapshot leader = view.leaderLog();
@@ -107,7 +107,7 @@ final class FollowerAcks {
         int epoch = requested.lastFetchedEpoch();
         return offset == leader.startOffset()
                 ? epoch < 0 || epoch == leader.epochOf(offset)
-                : epoch >= 0 || requested.logStartOffset() < offset || offset <= view.epochStartOffset();
+                : epoch >= 0 || requested.logStartOffset() < offset;
     }
 
     private static boolean logMatches(PartitionView view, FetchPartition requested) {

@@ -102,13 +102,13 @@ class FollowerAcksTest {
     }
 
     @Test
-    void anEmptyFollowerKeepsTheLogStartOfAnEarlierLeader() {
+    void anEmptyFollowerAlsoRestartsAfterASecondElection() {
         leadFromOffsetTwo();
         sim.assign(SimulatedPartitions.topic(
                 "t", 1, new PartitionInfo(0, 1, LEADER_EPOCH + 1, 1, List.of(1, 2), List.of(1))));
         leaderEpoch++;
 
-        assertThat(answer(heard(3, 3, -1))).isEqualTo(ErrorCode.NONE);
+        assertThat(answer(heard(3, 3, -1))).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
     }
 
     /** A crash in the middle of the restart would leave it electable, but without committed offsets. */
