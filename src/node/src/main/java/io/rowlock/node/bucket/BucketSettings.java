@@ -32,6 +32,13 @@ public record BucketSettings(
         return new BucketSettings(checked, endpoint, region, accessKey, secretKey, interval, retention);
     }
 
+    /** @param other null for the same region */
+    public BucketSettings withRegion(@Nullable String other) {
+        return other == null
+                ? this
+                : new BucketSettings(url, endpoint, other, accessKey, secretKey, interval, retention);
+    }
+
     /** Leaves out the keys. */
     @Override
     public String toString() {

@@ -12,6 +12,10 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.interceptor.Context;
+import software.amazon.awssdk.core.interceptor.ExecutionAttributes;
+import software.amazon.awssdk.core.interceptor.ExecutionInterceptor;
+import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
@@ -22,6 +26,9 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 final class S3Clients {
 
     static final int ATTEMPTS = 3;
+    /** A header that makes an upload send its body without waiting for the server's consent. */
+    static final String WITHOUT_EXPECT = "Rowlock-Without-Expect";
+
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
     private static final int READ_TIMEOUT_MILLIS = 20_000;
 
@@ -33,8 +40,8 @@ final class S3Clients {
         S3ClientBuilder builder = S3Client.builder()
                 .defaultsMode(DefaultsMode.STANDARD)
                 .httpClient(UrlConnectionHttpClient.create(uri -> open(uri, sockets)))
-                .overrideConfiguration(
-                        client -> client.retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                .overrideConfiguration(client -> client.addExecutionInterceptor(new ExpectRemover())
+                        .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS)
                                 .build()))
                 // Many servers reject checksums in trailers, and Rowlock's objects have their own.
@@ -71,6 +78,18 @@ final class S3Clients {
             return connection;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    private static final class ExpectRemover implements ExecutionInterceptor {
+        @Override
+        public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
+            return context.request()
+                            .overrideConfiguration()
+                            .filter(own -> own.headers().containsKey(WITHOUT_EXPECT))
+                            .isPresent()
+                    ? context.httpRequest().toBuilder().removeHeader("Expect").build()
+                    : context.httpRequest();
         }
     }
 }

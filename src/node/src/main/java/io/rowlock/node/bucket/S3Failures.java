@@ -1,15 +1,18 @@
 package io.rowlock.node.bucket;
 
 import java.io.IOException;
+import java.util.Arrays;
 import javax.net.ssl.SSLHandshakeException;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
 
-/** Describes a failed request by its cause and its remedy. It omits the server's own text, which may repeat the access key. */
+/** Describes a failed request by its cause and its remedy. It removes the keys from the server's own text. */
 final class S3Failures {
 
     private static final String SETTINGS = "rowlock.object-storage.";
+
+    private static final int TEXT_LENGTH_MAX = 300;
 
     private S3Failures() {}
 
@@ -17,27 +20,42 @@ final class S3Failures {
     static String codeOf(SdkException failure) {
         if (failure instanceof AwsServiceException response && response.awsErrorDetails() != null) {
             String code = response.awsErrorDetails().errorCode();
-            return code != null && code.matches("[A-Za-z.]{1,64}") ? code : "";
+            return code != null && code.matches("[A-Za-z0-9.]{1,64}") ? code : "";
         }
         return "";
     }
 
     /** @param action such as "read KEY from" */
-    static IOException describe(String action, String location, SdkException failure) {
+    static IOException describe(String action, String location, SdkException failure, BucketSettings settings) {
         String start = "Cannot " + action + " " + location + ": ";
         if (failure instanceof AwsServiceException response) {
             String code = codeOf(failure);
-            String status = ("HTTP " + response.statusCode() + " " + code).strip();
+            String status = ("HTTP " + response.statusCode() + " " + code).strip() + textOf(response, settings);
             return new IOException(start + explain(response.statusCode(), code).formatted(status));
         }
         return new IOException(start + explainWithoutResponse(failure));
     }
 
-    /** Returns a format with a place for the status. A rejected upload has a status, but no code. */
+    /** A key from the credential chain is unknown here, so long runs of a key's characters are removed too. */
+    private static String textOf(AwsServiceException response, BucketSettings settings) {
+        String text =
+                codeOf(response).isEmpty() ? null : response.awsErrorDetails().errorMessage();
+        if (text == null || text.isBlank()) {
+            return "";
+        }
+        for (String key : Arrays.asList(settings.secretKey(), settings.accessKey())) {
+            text = key == null ? text : text.replace(key, "***");
+        }
+        text = text.replaceAll("[A-Z0-9]{20,}|[A-Za-z0-9+/=]{40,}", "***").replaceAll("\\p{C}", " ");
+        return ": " + text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX));
+    }
+
+    /** Returns a format with a place for the status. A rejected upload may have no code. */
     private static String explain(int status, String code) {
         String keys = SETTINGS + "access-key and secret-key";
         if (status == 301 || status == 307 || code.equals("AuthorizationHeaderMalformed")) {
-            return "the bucket is in another region (%s). Correct " + SETTINGS + "region";
+            return "the bucket is in another region (%s). Correct " + SETTINGS
+                    + "region, or --from-region for the source of a restore";
         }
         if (code.equals("RequestTimeTooSkewed")) {
             return "the node's clock differs from the server's (%s). Synchronize the clocks";

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.AbortableInputStream;
@@ -30,8 +32,10 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Error;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.utils.Md5Utils;
 
 /** A prefix in a bucket of an S3 server. The first request creates the SDK's client, so that opening can neither block nor fail. */
 final class S3ObjectStore implements ObjectStore {
@@ -41,7 +45,7 @@ final class S3ObjectStore implements ObjectStore {
 
     private static final long SLOWEST_BYTES_PER_SECOND = 256 << 10;
     private static final long TRANSFER_SECONDS_MAX = 900;
-    private static final int BAD_REQUEST = 400;
+    private static final int SERVER_ERROR = 500;
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int NOT_IMPLEMENTED = 501;
     private static final String NO_SUCH_KEY = "NoSuchKey";
@@ -70,14 +74,55 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public void put(String key, List<byte[]> parts) throws IOException {
+        String md5 = md5Of(parts);
+        send("write " + key + " to", null, s3 -> {
+            try {
+                return put(s3, key, parts, md5, false);
+            } catch (S3Exception e) {
+                if (!S3Failures.codeOf(e).isEmpty()) {
+                    throw e;
+                }
+                return putAgainForItsCause(s3, key, parts, md5, e);
+            } catch (SdkClientException e) {
+                if (String.valueOf(e.getMessage()).contains("Error writing request body")) {
+                    // The server has closed the connection, and its response is lost. A listing may fail for the same
+                    // reason.
+                    s3.listObjectsV2(list ->
+                            list.bucket(url.bucket()).prefix(url.prefix() + key).overrideConfiguration(timeoutFor(0)));
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** The JDK drops the body of a response to "Expect: 100-continue". Without that header, a server may close the connection instead. */
+    private PutObjectResponse putAgainForItsCause(
+            S3Client s3, String key, List<byte[]> parts, String md5, S3Exception first) {
+        try {
+            return put(s3, key, parts, md5, true);
+        } catch (SdkClientException noResponse) {
+            first.addSuppressed(noResponse);
+            throw first;
+        }
+    }
+
+    private PutObjectResponse put(S3Client s3, String key, List<byte[]> parts, String md5, boolean withoutExpect) {
         long size = parts.stream().mapToLong(part -> part.length).sum();
         PutObjectRequest request = PutObjectRequest.builder()
                 .bucket(url.bucket())
                 .key(url.prefix() + key)
-                .overrideConfiguration(timeoutFor(size))
+                .contentMD5(md5)
+                .overrideConfiguration(timeoutFor(size).toBuilder()
+                        .headers(withoutExpect ? Map.of(S3Clients.WITHOUT_EXPECT, List.of("true")) : Map.of())
+                        .build())
                 .build();
-        RequestBody body = RequestBody.fromContentProvider(() -> concatenate(parts), size, "application/octet-stream");
-        send("write " + key + " to", null, s3 -> s3.putObject(request, body));
+        return s3.putObject(
+                request, RequestBody.fromContentProvider(() -> concatenate(parts), size, "application/octet-stream"));
+    }
+
+    /** Object Lock requires a checksum, and this is the one that all servers know. It also makes them reject an upload that was damaged on its way. */
+    private static String md5Of(List<byte[]> parts) throws IOException {
+        return Md5Utils.md5AsBase64(concatenate(parts));
     }
 
     private static InputStream concatenate(List<byte[]> parts) {
@@ -205,7 +250,7 @@ final class S3ObjectStore implements ObjectStore {
         }
     }
 
-    /** Returns false if the server cannot copy, or rejects the copy without a clear cause, as SeaweedFS does for a missing source. */
+    /** Returns false if the server rejects the copy, as between regions behind a VPC endpoint. A download and an upload may work, or show the cause. */
     private boolean copyOnServer(S3ObjectStore other, String sourceKey, String key, int length) throws IOException {
         CopyObjectRequest request = CopyObjectRequest.builder()
                 .sourceBucket(other.url.bucket())
@@ -219,7 +264,7 @@ final class S3ObjectStore implements ObjectStore {
                 s3.copyObject(request);
                 return true;
             } catch (S3Exception e) {
-                if (e.statusCode() == BAD_REQUEST || e.statusCode() == NOT_IMPLEMENTED) {
+                if (e.statusCode() < SERVER_ERROR || e.statusCode() == NOT_IMPLEMENTED) {
                     return false;
                 }
                 throw e;
@@ -242,7 +287,10 @@ final class S3ObjectStore implements ObjectStore {
                 throw new NoSuchFileException(readKey);
             }
             throw S3Failures.describe(
-                    action, location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()), e);
+                    action,
+                    location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()),
+                    e,
+                    settings);
         } catch (RuntimeException e) {
             // The SDK also throws these, such as for a malformed profile file, or after it has been closed.
             throw new IOException("Cannot " + action + " " + location() + ": " + e, e);

@@ -82,14 +82,15 @@ class S3ObjectStoreTest {
     }
 
     @Test
-    void anUploadIsNeitherHashedNorChunked() throws IOException {
+    void anUploadHasTheChecksumThatObjectLockRequiresAndIsNotChunked() throws IOException {
         store.put("a/key", parts("ab", "c"));
 
         assertThat(requests).singleElement().satisfies(request -> {
             assertThat(request.line()).isEqualTo("PUT /bucket/prefix/a/key");
             assertThat(request.headers().getFirst("x-amz-content-sha256")).isEqualTo("UNSIGNED-PAYLOAD");
             assertThat(request.headers().getFirst("Content-Length")).isEqualTo("3");
-            assertThat(request.headers().keySet()).noneMatch(name -> name.matches("(?i).*(checksum|trailer|md5).*"));
+            assertThat(request.headers().keySet()).noneMatch(name -> name.matches("(?i).*(checksum|trailer).*"));
+            assertThat(request.headers().getFirst("Content-MD5")).isEqualTo("kAFQmDzST7DWlj99KOF/cg==");
         });
     }
 
@@ -154,6 +155,32 @@ class S3ObjectStoreTest {
             assertThat(request.line()).isEqualTo("PUT /bucket/prefix/to");
             assertThat(request.headers().getFirst("x-amz-copy-source")).isEqualTo("other/old/from");
         });
+    }
+
+    @Test
+    void aDeniedCopyFallsBackToADownload() throws IOException {
+        handler = exchange -> {
+            if (exchange.getRequestHeaders().containsKey("x-amz-copy-source")) {
+                respond(exchange, 403, error("AccessDenied"));
+            } else {
+                respond(exchange, 200, exchange.getRequestMethod().equals("GET") ? "abc" : "");
+            }
+        };
+        try (ObjectStore source = ObjectStores.open(settings.withUrl("s3://other/old"))) {
+            store.copyFrom(source, "from", "to", 3);
+        }
+
+        assertThat(requests)
+                .extracting(Request::line)
+                .containsExactly("PUT /bucket/prefix/to", "GET /other/old/from", "PUT /bucket/prefix/to");
+    }
+
+    @Test
+    void aRejectedUploadKeepsTheServersReason() {
+        handler = exchange -> respond(
+                exchange, 400, "<Error><Code>InvalidRequest</Code><Message>The key is disabled</Message></Error>");
+
+        assertThatThrownBy(() -> store.put("key", parts("x"))).hasMessageContaining("The key is disabled");
     }
 
     @Test
