@@ -6,6 +6,7 @@ import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.CommandException.Reason;
 import io.rowlock.cli.session.Connection;
+import io.rowlock.ports.RetryAfter;
 import jakarta.json.JsonObject;
 import jakarta.json.JsonReader;
 import jakarta.json.JsonValue;
@@ -17,6 +18,7 @@ import java.io.StringReader;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
@@ -36,6 +38,7 @@ final class RegistryHttp {
     private final @Nullable SSLSocketFactory tls;
     private final Duration timeout;
     private boolean hasResponded;
+    private Duration pause = RETRY_PAUSE;
 
     RegistryHttp(Connection connection) {
         url = RegistryEndpoint.url(connection);
@@ -60,7 +63,7 @@ final class RegistryHttp {
             try {
                 return exchange(method, path, body, reader);
             } catch (RegistryException e) {
-                if (!e.isRetriable() || System.nanoTime() - deadline > 0) {
+                if (!e.isRetriable() || System.nanoTime() + pause.toNanos() - deadline > 0) {
                     throw e;
                 }
             } catch (IOException e) {
@@ -72,7 +75,7 @@ final class RegistryHttp {
                             e);
                 }
             }
-            AdminSession.pause(RETRY_PAUSE);
+            AdminSession.pause(pause);
         }
     }
 
@@ -93,6 +96,8 @@ final class RegistryHttp {
             response = in == null ? new byte[0] : in.readNBytes(RESPONSE_BYTES_MAX);
         }
         hasResponded = true;
+        Optional<Duration> retryAfter = RetryAfter.of(http);
+        pause = retryAfter.orElse(RETRY_PAUSE);
         try (JsonReader parser = json.createReader(new StringReader(new String(response, UTF_8)))) {
             if (status == HttpURLConnection.HTTP_OK) {
                 return reader.apply(parser.readValue());
@@ -100,6 +105,13 @@ final class RegistryHttp {
             JsonObject error = parser.readObject();
             throw new RegistryException(status, error.getInt("error_code"), error.getString("message"));
         } catch (RuntimeException notTheRegistrysJson) {
+            if (retryAfter.isPresent()) {
+                throw new RegistryException(
+                        status,
+                        status,
+                        "The registry responded with status " + status + ", and takes no request for "
+                                + pause.toSeconds() + " s. Raise --timeout.");
+            }
             throw new CommandException(
                     status >= 500 ? Reason.UNAVAILABLE : Reason.FAILED,
                     "The response of " + url + " has status " + status + ", and is not from a schema registry."

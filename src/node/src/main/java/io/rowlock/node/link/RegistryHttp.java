@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.RetryAfter;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.registry.rest.ExportJson;
 import io.rowlock.registry.rules.RegistryException;
@@ -23,6 +24,7 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
@@ -37,15 +39,29 @@ final class RegistryHttp {
     static final int RESPONSE_BYTES_MAX = 16 << 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** The registry limits the rate of requests. Repeat the request after the delay. */
+    static final class ThrottledException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        final long delayNanos;
+
+        ThrottledException(long delayNanos) {
+            super(null, null, false, false);
+            this.delayNanos = delayNanos;
+        }
+    }
+
     private final String url;
     private final @Nullable String authorization;
     private final @Nullable SSLSocketFactory tls;
     private final Clock clock;
+    private final AtomicLong throttledUntilNanos;
 
     /** @param settings those of a link that has a registry */
     RegistryHttp(Map<String, String> settings, Clock clock) {
         this.url = checked(Objects.requireNonNull(settings.get(LinkSettingNames.REGISTRY_URL)));
         this.clock = clock;
+        this.throttledUntilNanos =
+                new AtomicLong(clock.monotonicNanos() - Duration.ofDays(1).toNanos());
         String login = settings.get(LinkSettingNames.REGISTRY_LOGIN);
         if (login != null && !login.contains(":")) {
             throw LinkException.invalid(LinkSettingNames.REGISTRY_LOGIN + " must have the form USER:PASSWORD");
@@ -89,7 +105,7 @@ final class RegistryHttp {
         }
     }
 
-    /** Returns a JSON object or array, or empty for the status 404. */
+    /** Returns a JSON object or array, or empty for the status 404. Throws a {@link ThrottledException} until a {@code Retry-After} has passed. */
     <T> Optional<T> get(String path, Class<T> type) {
         try {
             return body(path).map(body -> ExportJson.parse(body, type));
@@ -105,12 +121,19 @@ final class RegistryHttp {
         }
     }
 
+    boolean wasThrottledSince(long nanos) {
+        return throttledUntilNanos.get() - nanos > 0;
+    }
+
     LinkException failure(String path, String cause) {
         return LinkException.unavailable("cannot read " + url + path + ". " + cause);
     }
 
     private Optional<byte[]> body(String path) throws IOException {
         long start = clock.monotonicNanos();
+        if (throttledUntilNanos.get() - start > 0) {
+            throw new ThrottledException(throttledUntilNanos.get() - start);
+        }
         HttpURLConnection http =
                 (HttpURLConnection) URI.create(url + path).toURL().openConnection();
         if (tls != null && http instanceof HttpsURLConnection https) {
@@ -130,6 +153,11 @@ final class RegistryHttp {
         try (InputStream in =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
             byte[] body = in == null ? new byte[0] : read(in, path, start);
+            RetryAfter.of(http).ifPresent(delay -> {
+                throttledUntilNanos.accumulateAndGet(
+                        clock.monotonicNanos() + delay.toNanos(), (known, next) -> next - known > 0 ? next : known);
+                throw new ThrottledException(delay.toNanos());
+            });
             if (status != HttpURLConnection.HTTP_OK && status != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw failure(path, "The registry responded with status " + status + advice(status));
             }

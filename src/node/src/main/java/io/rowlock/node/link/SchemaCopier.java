@@ -160,8 +160,8 @@ public final class SchemaCopier implements MetadataCopier {
     /** Ids are never reused, so an import cannot be undone. It therefore starts only if all of it can succeed. */
     private CompletionStage<Void> copy(Scope scope, Content content) {
         if (content.unread() > 0) {
-            throw LinkException.unavailable(
-                    "the link is still reading the source's registry: " + content.unread() + " subjects remain");
+            throw LinkException.unavailable("the link is still reading the source's registry: " + content.unread()
+                    + " subjects remain" + (content.throttled() ? ". It limits the rate of requests" : ""));
         }
         Export export = export(scope, content);
         return plan(export).thenCompose(plan -> {

@@ -15,12 +15,14 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,10 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +52,9 @@ final class SourceRegistry {
     /** A read ends after this time, and the next one continues. */
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
 
+    /** The subjects that are only read in turn wait no longer for a rate limit. */
+    private static final Duration IN_TURN_LIMIT = Duration.ofSeconds(2);
+
     /** Also covers the requests that are in flight when that time ends. */
     private static final Duration STUCK_LIMIT = Duration.ofSeconds(16);
 
@@ -61,8 +68,9 @@ final class SourceRegistry {
      *
      * @param subjects includes the global config
      * @param unread the number of subjects for which the time did not suffice
+     * @param throttled whether the registry has limited the rate of requests
      */
-    record Content(List<SourceSubject> subjects, List<LinkFinding> findings, int unread) {}
+    record Content(List<SourceSubject> subjects, List<LinkFinding> findings, int unread, boolean throttled) {}
 
     /** Ends the read of a subject. */
     private static final class OutOfTimeException extends RuntimeException {
@@ -131,6 +139,7 @@ final class SourceRegistry {
         private final List<LinkFinding> findings = new ArrayList<>();
         private final AtomicLong chars = new AtomicLong();
         private final AtomicInteger versions = new AtomicInteger();
+        private final Map<String, Latest> latest = new HashMap<>();
         private volatile boolean failed;
 
         Read(long startNanos) {
@@ -141,17 +150,67 @@ final class SourceRegistry {
             if (isLate()) {
                 throw tooSlow();
             }
-            Set<String> names = names();
+            return required(this::names).thenCompose(this::readAll);
+        }
+
+        private CompletionStage<Content> readAll(Set<String> names) {
             subjects.keySet().retainAll(names);
             partial.keySet().retainAll(names);
             subjects.values().forEach(subject -> subject.versions().forEach(this::count));
             partial.values().forEach(read -> read.values().forEach(this::count));
-            SourceSubject global = SourceSubject.readGlobal(http);
-            Map<String, Latest> latest = subjects.isEmpty() ? Map.of() : latestVersions();
-            return Stages.forEach(
-                            due(names, latest),
-                            name -> CompletableFuture.supplyAsync(() -> refresh(name, latest.get(name)), workers))
-                    .thenApply(done -> content(global, Collections.frequency(done, false)));
+            return required(() -> SourceSubject.readGlobal(http))
+                    .thenCompose(global -> required(() -> due(names))
+                            .thenCompose(due -> refreshAll(due, READ_LIMIT)
+                                    .thenCompose(done -> refreshInTurn(names, due)
+                                            .thenApply(
+                                                    turned -> content(global, Collections.frequency(done, false))))));
+        }
+
+        /** Runs a step on a worker, and again after each rate limit. Empty if that would end later than {@code limit} after the read's start. */
+        private <T> CompletionStage<Optional<T>> attempt(Supplier<T> step, Duration limit, Executor executor) {
+            return CompletableFuture.supplyAsync(() -> Optional.of(step.get()), executor)
+                    .exceptionallyCompose(failure -> {
+                        if (!(Stages.cause(failure) instanceof RegistryHttp.ThrottledException throttled)) {
+                            return CompletableFuture.failedFuture(failure);
+                        }
+                        return clock.monotonicNanos() + throttled.delayNanos - startNanos > limit.toNanos()
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : attempt(
+                                        step,
+                                        limit,
+                                        CompletableFuture.delayedExecutor(
+                                                throttled.delayNanos, TimeUnit.NANOSECONDS, workers));
+                    });
+        }
+
+        private <T> CompletionStage<T> required(Supplier<T> step) {
+            return attempt(step, READ_LIMIT, workers)
+                    .thenApply(
+                            result -> result.orElseThrow(
+                                    () -> LinkException.unavailable(
+                                            "the source's registry limits the rate of requests. The link waits as long as its Retry-After says")));
+        }
+
+        private CompletionStage<List<Boolean>> refreshAll(Collection<String> names, Duration limit) {
+            return Stages.forEach(names, name -> {
+                Map<String, Set<Integer>> lists = new HashMap<>();
+                return attempt(() -> refresh(name, latest.get(name), lists), limit, workers)
+                        .thenApply(done -> done.orElse(false));
+            });
+        }
+
+        /** The next read begins with the first subject that this one does not finish. */
+        private CompletionStage<Void> refreshInTurn(Set<String> names, Set<String> refreshed) {
+            List<String> all = new ArrayList<>(names);
+            Collections.rotate(all, -turn.get());
+            List<String> next = all.stream()
+                    .limit(SUBJECTS_IN_TURN)
+                    .filter(name -> !refreshed.contains(name))
+                    .toList();
+            Duration limit = IN_TURN_LIMIT.plusNanos(clock.monotonicNanos() - startNanos);
+            return refreshAll(next, limit)
+                    .thenAccept(done -> turn.addAndGet(
+                            done.contains(false) ? all.indexOf(next.get(done.indexOf(false))) : SUBJECTS_IN_TURN));
         }
 
         private Set<String> names() {
@@ -177,10 +236,10 @@ final class SourceRegistry {
         }
 
         /** The list only saves requests. Some registries do not have it, and a subject that it lacks is requested. */
-        private Map<String, Latest> latestVersions() {
-            Map<String, Latest> latest = new HashMap<>();
+        private void readLatestVersions() {
             try {
-                for (int offset = 0; latest.size() == offset && offset < RegistryLimits.ENTRIES && !isLate(); ) {
+                for (int offset = latest.size();
+                        latest.size() == offset && offset < RegistryLimits.ENTRIES && !isLate(); ) {
                     String path = "/schemas?latestOnly=true&limit=" + PAGE_VERSIONS + "&offset=" + offset;
                     for (Object element : http.get(path, JsonArray.class).orElseGet(JsonArray::new)) {
                         if (element instanceof JsonObject json
@@ -196,10 +255,12 @@ final class SourceRegistry {
             } catch (LinkException e) {
                 LOG.log(System.Logger.Level.DEBUG, "Requesting every subject instead: {0}", e.getMessage());
             }
-            return latest;
         }
 
-        private Set<String> due(Set<String> names, Map<String, Latest> latest) {
+        private Set<String> due(Set<String> names) {
+            if (!subjects.isEmpty()) {
+                readLatestVersions();
+            }
             List<String> all = List.copyOf(names);
             Set<String> due = new LinkedHashSet<>();
             all.stream().filter(name -> !subjects.containsKey(name)).forEach(due::add);
@@ -210,15 +271,11 @@ final class SourceRegistry {
                     due.add(name);
                 }
             }
-            int first = turn.getAndAdd(SUBJECTS_IN_TURN);
-            for (int i = 0; i < Math.min(SUBJECTS_IN_TURN, all.size()); i++) {
-                due.add(all.get(Math.floorMod(first + i, all.size())));
-            }
             return due;
         }
 
         /** Returns false if the time did not suffice. */
-        private boolean refresh(String name, @Nullable Latest latest) {
+        private boolean refresh(String name, @Nullable Latest latest, Map<String, Set<Integer>> lists) {
             if (failed || isLate()) {
                 return false;
             }
@@ -234,7 +291,7 @@ final class SourceRegistry {
                 }
             }
             try {
-                subjects.put(name, SourceSubject.read(http, name, known, version -> {
+                subjects.put(name, SourceSubject.read(http, name, known, lists, version -> {
                     if (before == null
                             || before.versions().stream().noneMatch(old -> old.number() == version.number())) {
                         count(version);
@@ -269,7 +326,7 @@ final class SourceRegistry {
             List<SourceSubject> all = new ArrayList<>(new TreeMap<>(subjects).values());
             all.add(global);
             all.forEach(subject -> findings.addAll(subject.findings()));
-            return new Content(all, findings, unread);
+            return new Content(all, findings, unread, http.wasThrottledSince(startNanos));
         }
     }
 

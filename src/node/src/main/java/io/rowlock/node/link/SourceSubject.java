@@ -50,15 +50,20 @@ record SourceSubject(String name, List<Export.Version> versions, Export.Config c
      * Reads a subject. Blocks.
      *
      * @param known the versions that need no request, by number
+     * @param lists keeps the lists of versions, by path, for a repeat after a rate limit
      * @param admit is called for each other version, and throws to end the read
      */
     static SourceSubject read(
-            RegistryHttp http, String name, Map<Integer, Export.Version> known, Consumer<Export.Version> admit) {
+            RegistryHttp http,
+            String name,
+            Map<Integer, Export.Version> known,
+            Map<String, Set<Integer>> lists,
+            Consumer<Export.Version> admit) {
         String encoded = URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
         String path = "/subjects/" + encoded + "/versions";
         // In the other order, a version that is deleted between both requests would look live.
-        Set<Integer> all = numbers(http, path + "?deleted=true");
-        Set<Integer> live = numbers(http, path);
+        Set<Integer> all = lists.computeIfAbsent(path + "?deleted=true", each -> numbers(http, each));
+        Set<Integer> live = lists.computeIfAbsent(path, each -> numbers(http, each));
         all.addAll(live);
         List<Export.Version> versions = new ArrayList<>();
         List<LinkFinding> findings = new ArrayList<>();

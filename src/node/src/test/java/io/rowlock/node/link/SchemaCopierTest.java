@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,35 @@ class SchemaCopierTest {
         register("s98", record("R98", "long"));
         copy();
         assertSame("/subjects/s98/versions/2");
+    }
+
+    @Test
+    void aRateLimitDelaysTheImportAndRepeatsNoFinishedRequest() {
+        IntStream.range(0, 30).forEach(id -> register("s" + id, record("R" + id, "int")));
+        AtomicInteger requests = new AtomicInteger();
+        source.throttles = () -> requests.getAndIncrement() % 50 == 0;
+
+        copy();
+
+        assertThat(requests)
+                .as("four for each subject, two others, and three rejected ones")
+                .hasValue(4 * 30 + 2 + 3);
+        source.throttles = () -> false;
+        assertSame(ALL);
+    }
+
+    @Test
+    void noRequestPrecedesTheEndOfARetryAfter() {
+        source.overrides.put(
+                "/subjects",
+                context -> context.response()
+                        .setStatusCode(503)
+                        .putHeader("Retry-After", "600")
+                        .end());
+
+        assertThatThrownBy(this::copy).hasMessageContaining("limits the rate");
+        assertThatThrownBy(this::copy).hasMessageContaining("limits the rate");
+        assertThat(source.requests).hasSize(1);
     }
 
     @Test

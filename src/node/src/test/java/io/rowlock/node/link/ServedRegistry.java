@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A registry in this process, whose responses a test can replace. */
@@ -35,6 +36,9 @@ final class ServedRegistry implements AutoCloseable {
 
     /** By path. */
     final Map<String, Consumer<RoutingContext>> overrides = new ConcurrentHashMap<>();
+
+    /** Requests that it selects get the status 429. */
+    volatile BooleanSupplier throttles = () -> false;
 
     final SchemaRegistry registry;
 
@@ -58,6 +62,13 @@ final class ServedRegistry implements AutoCloseable {
         root.route(RestApi.PATH + "*").handler(context -> {
             String path = context.request().path().substring(RestApi.PATH.length());
             requests.add(path);
+            if (throttles.getAsBoolean()) {
+                context.response()
+                        .setStatusCode(429)
+                        .putHeader("Retry-After", "1")
+                        .end("<html>Slow down</html>");
+                return;
+            }
             overrides.getOrDefault(path, routes::handleContext).accept(context);
         });
         int port = Wait.result(vertx.createHttpServer(options)
