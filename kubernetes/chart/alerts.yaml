@@ -23,6 +23,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Only {{ $value }} nodes are up, fewer than within the last hour"
+      - alert: RowlockHasProblems
+        expr: max by (job, kind) (rowlock_problems) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has a problem of the kind {{ $labels.kind }}: run rowlock doctor"
       - alert: RowlockPartitionsWithoutLeader
         expr: max by (job) (rowlock_partitions_without_leader) > 0
         for: 1m

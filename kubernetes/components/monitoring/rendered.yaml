@@ -33,6 +33,14 @@ spec:
       for: 5m
       labels:
         severity: warning
+    - alert: RowlockHasProblems
+      annotations:
+        summary: 'The cluster has a problem of the kind {{ $labels.kind }}: run rowlock
+          doctor'
+      expr: max by (job, kind) (rowlock_problems) > 0
+      for: 10m
+      labels:
+        severity: warning
     - alert: RowlockPartitionsWithoutLeader
       annotations:
         summary: '{{ $value }} partitions have no leader: clients cannot read or write

@@ -1287,17 +1287,21 @@ components:
           maxItems: 1000
     Attention:
       type: object
-      required: [severity, kind, message, node]
+      required: [severity, kind, message, remedy, node, id]
       properties:
         severity:
           type: string
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, disk-full, super-users-only, offline-partitions, under-min-isr, under-replicated-partitions, long-transaction, outbox-failing, outbox-delayed, outbox-parked, link-problems, link-delayed, backup-problem]
+          enum: [node-down, node-unreachable, lease-lost, disk-full, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, link-problems, link-delayed, backup-problem, bucket-failing, partition-downloading, data-loss, hidden-problems]
         message: {type: string}
+        remedy: {description: What to do., type: string}
         node:
           type: [integer, 'null']
+        id:
+          description: The id with which a loss is acknowledged.
+          type: [string, 'null']
     Backup:
       type: [object, 'null']
       required: [location, manifest, recoverableAtMs, ageMs, bytes, problem]

@@ -56,9 +56,9 @@ export function overviewPage(scope) {
 
 /** @param {Api<'Attention'>[]} items */
 function attention(items) {
-  const line = (/** @type {Api<'Attention'>} */ { severity, kind, message }) => {
+  const line = (/** @type {Api<'Attention'>} */ { severity, kind, message, remedy, id }) => {
     const [label, link] = DETAILS[kind] ?? []
-    return notice(severity === 'critical' ? 'bad' : 'warning', html`${message} ${link ? html`<a href=${link}>${label}</a>` : nothing}`)
+    return notice(severity === 'critical' ? 'bad' : 'warning', html`${message} ${remedy} ${id ? html`<code>${id}</code>` : nothing} ${link ? html`<a href=${link}>${label}</a>` : nothing}`)
   }
   return html`
     <section class="attention" aria-label="Needs attention">

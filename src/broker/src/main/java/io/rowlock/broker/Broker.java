@@ -1,5 +1,6 @@
 package io.rowlock.broker;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.ApiTable;
 import io.rowlock.broker.api.configs.NodeDescription;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
@@ -16,6 +17,7 @@ import io.rowlock.broker.assembly.ClusterAssembly;
 import io.rowlock.broker.assembly.ConnectionMetrics;
 import io.rowlock.broker.assembly.CoordinatorAssembly;
 import io.rowlock.broker.assembly.DelegationTokenAssembly;
+import io.rowlock.broker.assembly.DoctorAssembly;
 import io.rowlock.broker.assembly.DynamicBrokerSettings;
 import io.rowlock.broker.assembly.ElectionTasks;
 import io.rowlock.broker.assembly.FeatureAssembly;
@@ -192,6 +194,16 @@ public final class Broker {
         this.gateway = new GatewayAssembly(context, security);
         this.replication = new ReplicationAssembly(context, fetchSessionBytesMax);
         TelemetryAssembly telemetry = new TelemetryAssembly(context);
+        this.stats = new NodeStats(
+                config.nodeId(),
+                metadata::image,
+                context.peers(),
+                ports.clock(),
+                threads.readers(),
+                this::read,
+                this::report,
+                new TrafficHistory(ports.clock(), sink -> partitions().readTraffic(sink)),
+                telemetry.clients());
         this.features = List.of(
                 new RecordAssembly(context, coordinators, fetchSessionBytesMax),
                 topics,
@@ -207,16 +219,8 @@ public final class Broker {
                 backup,
                 balancer,
                 gateway,
-                replication);
-        this.stats = new NodeStats(
-                config.nodeId(),
-                metadata::image,
-                context.peers(),
-                ports.clock(),
-                threads.readers(),
-                this::read,
-                new TrafficHistory(ports.clock(), sink -> partitions().readTraffic(sink)),
-                telemetry.clients());
+                replication,
+                new DoctorAssembly(context, stats));
         this.listeners = new KafkaListeners(context, security, gateway, description, metrics, log);
     }
 
@@ -398,6 +402,10 @@ public final class Broker {
         features.forEach(feature -> feature.read(sink));
         ElectionTasks tasks = electionTasks;
         sink.value(BrokerMetrics.BROKERS_FENCED, tasks == null ? 0 : tasks.fencedNodeCount());
+    }
+
+    private void report(AlertSink alerts) {
+        features.forEach(feature -> feature.report(alerts));
     }
 
     /** Creates the API table for a listener, with its own fetch session quotas. */

@@ -10,6 +10,7 @@ import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
+import io.rowlock.broker.doctor.ClusterAlerts;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.metrics.MetricSink;
@@ -42,6 +43,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,6 +198,16 @@ public final class RunningBroker {
      * on them.
      */
     public void read(MetricSink sink) {
+        ClusterAlerts.readWithProblems(
+                dependencies.membership().nodeId(), dependencies.metadata().image(), broker.stats(), sink);
+    }
+
+    /** Adds metrics that the node has outside the broker. */
+    public void alsoRead(Consumer<MetricSink> other) {
+        broker.stats().readFrom(other.andThen(this::readParts));
+    }
+
+    private void readParts(MetricSink sink) {
         gate.run(() -> {
             broker.read(sink);
             dependencies.membership().read(sink);
@@ -239,7 +251,7 @@ public final class RunningBroker {
             throw new IllegalStateException(
                     "A listener authenticates, but the node's registration does not declare it");
         }
-        broker.stats().readFrom(this::read);
+        broker.stats().readFrom(this::readParts);
         broker.stats().traffic().start(gate.guard(ports.scheduler()));
         broker.start();
         // Peers may connect as soon as they see the registration, and they treat a refused connection as a crash.

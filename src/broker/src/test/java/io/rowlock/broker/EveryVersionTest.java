@@ -13,6 +13,8 @@ import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.message.AcknowledgeLossesRequest;
+import io.rowlock.protocol.message.AcknowledgeLossesResponse;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.ApiVersionsRequest;
@@ -46,6 +48,8 @@ import io.rowlock.protocol.message.DescribeConfigsResponse;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
+import io.rowlock.protocol.message.DescribeProblemsRequest;
+import io.rowlock.protocol.message.DescribeProblemsResponse;
 import io.rowlock.protocol.message.DescribeScramSaltsRequest;
 import io.rowlock.protocol.message.DescribeScramSaltsResponse;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest;
@@ -139,6 +143,8 @@ class EveryVersionTest {
             ApiKey.OFFSET_DELETE,
             ApiKey.ROTATE_CLUSTER_SECRET,
             ApiKey.DELETE_RECORDS,
+            ApiKey.DESCRIBE_PROBLEMS,
+            ApiKey.ACKNOWLEDGE_LOSSES,
             ApiKey.DESCRIBE_BALANCER,
             ApiKey.APPLY_DECLARATIONS,
             ApiKey.DESCRIBE_SCRAM_SALTS,
@@ -261,6 +267,8 @@ class EveryVersionTest {
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
             case ROTATE_CLUSTER_SECRET -> readsTheSecretsState(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
+            case DESCRIBE_PROBLEMS -> describesProblems(version);
+            case ACKNOWLEDGE_LOSSES -> acknowledgesLosses(version);
             case DESCRIBE_BALANCER -> describesTheBalancer(version);
             case APPLY_DECLARATIONS -> appliesDeclarations(version);
             case DESCRIBE_SCRAM_SALTS -> describesSalts(version);
@@ -268,6 +276,18 @@ class EveryVersionTest {
             case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
         }
+    }
+
+    private void describesProblems(int version) throws IOException {
+        DescribeProblemsResponse found =
+                ask(ApiKey.DESCRIBE_PROBLEMS, version, new DescribeProblemsRequest().setIncludeRisks(true));
+        assertThat(found.problems()).anyMatch(each -> each.message().contains("fewer than three nodes"));
+    }
+
+    private void acknowledgesLosses(int version) throws IOException {
+        AcknowledgeLossesResponse done =
+                ask(ApiKey.ACKNOWLEDGE_LOSSES, version, new AcknowledgeLossesRequest().setIds(List.of("unknown")));
+        assertThat(done.errorCode()).isZero();
     }
 
     private void describesTheBalancer(int version) throws IOException {

@@ -18,6 +18,7 @@ import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.message.AcknowledgeLossesRequest;
 import io.rowlock.protocol.message.AlterClientQuotasRequest;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import io.rowlock.protocol.message.AlterLinkRequest;
@@ -54,6 +55,7 @@ import io.rowlock.protocol.message.DescribeConfigsRequest.DescribeConfigsResourc
 import io.rowlock.protocol.message.DescribeGroupsRequest;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLogDirsRequest;
+import io.rowlock.protocol.message.DescribeProblemsRequest;
 import io.rowlock.protocol.message.DescribeProducersRequest;
 import io.rowlock.protocol.message.DescribeScramSaltsRequest;
 import io.rowlock.protocol.message.DescribeTopicPartitionsRequest;
@@ -354,6 +356,8 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setOperation(LinkOperation.SEAL.code())
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
+            case DESCRIBE_PROBLEMS -> needs(new DescribeProblemsRequest(), onCluster(DESCRIBE));
+            case ACKNOWLEDGE_LOSSES -> needs(new AcknowledgeLossesRequest(), onCluster(ALTER));
             case DESCRIBE_BALANCER -> needs(new DescribeBalancerRequest(), onCluster(DESCRIBE));
             case APPLY_DECLARATIONS ->
                 needs(

@@ -2,6 +2,7 @@ package io.rowlock.cli;
 
 import io.rowlock.cli.apply.ApplyCommand;
 import io.rowlock.cli.cluster.ClusterCommand;
+import io.rowlock.cli.cluster.DoctorCommand;
 import io.rowlock.cli.export.ExportCommand;
 import io.rowlock.cli.group.GroupCommand;
 import io.rowlock.cli.link.LinkCommand;
@@ -36,6 +37,7 @@ public final class ClientCommands {
                 new ApplyCommand(terminal),
                 new ExportCommand(terminal),
                 new ClusterCommand(terminal),
+                new DoctorCommand(terminal),
                 new LinkCommand(terminal),
                 new ProfileCommand(terminal));
     }

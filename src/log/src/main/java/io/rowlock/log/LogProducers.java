@@ -4,6 +4,7 @@ import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.log.producer.ProducerState;
 import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.ports.Clock;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,11 @@ public final class LogProducers {
     /** See {@link ProducerState#encodeBelow}. */
     public byte[] snapshotBelow(long offset) {
         return producers.encodeBelow(offset);
+    }
+
+    /** See {@link ProducerState#encodeActiveSince}. */
+    public byte[] snapshotOfLast(Duration period) {
+        return producers.encodeActiveSince(clock.wallMillis() - period.toMillis());
     }
 
     /** The number of producers in the producer state. */

@@ -128,7 +128,8 @@ class ArchitectureTest {
                     "io.rowlock.broker.offsetstopic..",
                     "io.rowlock.broker.link..",
                     "io.rowlock.broker.backup..",
-                    "io.rowlock.broker.balancer..")
+                    "io.rowlock.broker.balancer..",
+                    "io.rowlock.broker.doctor..")
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",
@@ -138,6 +139,7 @@ class ArchitectureTest {
                     "io.rowlock.broker.share..",
                     "io.rowlock.broker.peer..",
                     "io.rowlock.broker.stats..",
+                    "io.rowlock.broker.alert..",
                     "io.rowlock.broker.telemetry..",
                     "io.rowlock.broker.security..")
             .layer("partition")

@@ -51,7 +51,9 @@ class TablesTest {
                         ApiKey.DESCRIBE_BALANCER,
                         ApiKey.APPLY_DECLARATIONS,
                         ApiKey.DESCRIBE_SCRAM_SALTS,
-                        ApiKey.ROTATE_CLUSTER_SECRET);
+                        ApiKey.ROTATE_CLUSTER_SECRET,
+                        ApiKey.DESCRIBE_PROBLEMS,
+                        ApiKey.ACKNOWLEDGE_LOSSES);
     }
 
     @Test

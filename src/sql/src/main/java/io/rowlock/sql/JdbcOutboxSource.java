@@ -1,6 +1,7 @@
 package io.rowlock.sql;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
@@ -13,6 +14,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,14 +56,28 @@ public final class JdbcOutboxSource implements OutboxSource {
                 (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p),
                 pg_catalog.to_regproc('rowlock.outbox_poll') IS NOT NULL""";
 
+    private static final String POSITIONS = """
+            SELECT group_id, topic, partition_index, next_offset, topic_id, coalesce(leader_epoch, -1), version,
+                floor((extract(epoch FROM clock_timestamp()) - extract(epoch FROM updated_at)) * 1000.0)::bigint
+            FROM rowlock.consumer_position
+            WHERE (group_id, topic, partition_index) > (?::text, ?::text, ?) AND partition_index >= 0 AND octet_length(group_id) <= 2000
+                AND octet_length(topic) <= 250
+            ORDER BY group_id, topic, partition_index LIMIT 1000""";
+
+    /** Every released version of the script has this function. */
+    private static final String RESET_POSITIONS = """
+            SELECT rowlock.reset_position(g, t, p, o, v) FROM unnest(?::text[], ?::text[], ?::integer[], ?::bigint[], ?::bigint[]) AS r (g, t, p, o, v)""";
+
     private final Connections connections;
+    private final boolean isAttached;
     private final Connections sinkConnections;
     private final @Nullable Principal principal;
 
     /** False until the owner of the database has run a script with scheduled records. */
     private boolean canPoll;
 
-    private JdbcOutboxSource(Supplier<Connections> connections, @Nullable Principal principal) {
+    private JdbcOutboxSource(Supplier<Connections> connections, @Nullable Principal principal, boolean isAttached) {
+        this.isAttached = isAttached;
         this.connections = connections.get();
         this.sinkConnections = connections.get();
         this.principal = principal;
@@ -68,12 +85,12 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     /** The outbox of the cluster's database. Each call borrows a connection, which must be in auto-commit mode. */
     public static JdbcOutboxSource pooled(DataSource pool) {
-        return new JdbcOutboxSource(() -> Connections.borrowed(pool), null);
+        return new JdbcOutboxSource(() -> Connections.borrowed(pool), null, false);
     }
 
     /** The outbox of an application's database, over one connection, and one more for sinks. Each is opened when it is needed. */
     public static JdbcOutboxSource of(SourceSettings settings) {
-        return new JdbcOutboxSource(() -> Connections.dedicated(settings), settings.principal());
+        return new JdbcOutboxSource(() -> Connections.dedicated(settings), settings.principal(), true);
     }
 
     @Override
@@ -194,6 +211,44 @@ public final class JdbcOutboxSource implements OutboxSource {
                         COUNT_MAX,
                         COUNT_MAX)
                 .get(0));
+    }
+
+    @Override
+    public CompletionStage<List<ConsumerPosition>> positionsAfter(@Nullable ConsumerPosition last) {
+        if (!isAttached) {
+            return CompletableFuture.completedFuture(List.of());
+        }
+        Object[] key =
+                last == null ? new Object[] {"", "", -1} : new Object[] {last.group(), last.topic(), last.partition()};
+        return connections.call(connection -> query(
+                connection,
+                POSITIONS,
+                row -> new ConsumerPosition(
+                        row.getString(1),
+                        row.getString(2),
+                        row.getInt(3),
+                        row.getLong(4),
+                        row.getObject(5, UUID.class),
+                        row.getInt(6),
+                        row.getLong(7),
+                        Duration.ofMillis(row.getLong(8))),
+                key));
+    }
+
+    @Override
+    public CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets) {
+        List<ConsumerPosition> all = List.copyOf(offsets.keySet());
+        return connections
+                .call(connection -> query(
+                        connection,
+                        RESET_POSITIONS,
+                        row -> true,
+                        texts(all, ConsumerPosition::group),
+                        texts(all, ConsumerPosition::topic),
+                        all.stream().mapToInt(ConsumerPosition::partition).toArray(),
+                        offsets.values().stream().mapToLong(Long::longValue).toArray(),
+                        all.stream().mapToLong(ConsumerPosition::version).toArray()))
+                .thenAccept(rows -> {});
     }
 
     @Override

@@ -30,7 +30,8 @@ final class JdbcSinkStore implements SinkStore {
     private static final String LOAD = """
             SELECT s.id, left(s.topic, 250), left(s.role_name, 1000), s.token, s.topic_id, left(s.problem, 2000),
                 p.partitions, p.epochs, p.offsets, p.ends, upper(s.mode),
-                EXISTS (SELECT FROM pg_attribute WHERE attrelid = s.target_table AND attname = 'key' AND atttypid = 'bytea'::regtype)
+                EXISTS (SELECT FROM pg_attribute WHERE attrelid = s.target_table AND attname = 'key' AND atttypid = 'bytea'::regtype),
+                s.id IN (SELECT sink_id FROM rowlock.sink_parked LIMIT 10000)
             FROM (SELECT * FROM rowlock.sink WHERE active AND mode IN ('intake', 'latest', 'all') ORDER BY id LIMIT 100) AS s, LATERAL (
                 SELECT array_agg(partition) AS partitions, array_agg(leader_epoch) AS epochs, array_agg(next_offset) AS offsets,
                     array_agg(end_offset) AS ends
@@ -76,7 +77,8 @@ final class JdbcSinkStore implements SinkStore {
                 row.getLong(4),
                 row.getObject(5, UUID.class),
                 positions,
-                row.getString(6));
+                row.getString(6),
+                row.getBoolean(13));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.control.BackupCoordinator;
 import io.rowlock.broker.backup.control.ClusterAccess;
 import io.rowlock.broker.backup.download.BucketLogs;
@@ -28,6 +29,7 @@ public final class BackupAssembly implements FeatureAssembly {
             BucketContext bucket, ManifestCache manifests, Uploader uploader, BucketLogs logs, long startedAtMillis) {}
 
     private final @Nullable Parts parts;
+    private volatile @Nullable BackupCoordinator coordinator;
 
     /** @param config null if the node has no bucket */
     public BackupAssembly(
@@ -43,7 +45,7 @@ public final class BackupAssembly implements FeatureAssembly {
                 bucket,
                 manifests,
                 uploader,
-                new BucketLogs(bucket, manifests, uploader::isRewriting, directory.environment(), directory.root()),
+                new BucketLogs(bucket, manifests, uploader, directory.environment(), directory.root()),
                 ports.clock().wallMillis());
     }
 
@@ -77,12 +79,12 @@ public final class BackupAssembly implements FeatureAssembly {
             node.metadata().addListener((previous, next, delta) -> manifests.refresh());
             parts.logs().start();
             parts.uploader().start(node.partitions());
-            new BackupCoordinator(
-                            parts.bucket(),
-                            manifests,
-                            new ClusterAccess(
-                                    node.id(), node.stores().metadata(), node.peers(), node::catchUp, node::applied))
-                    .start();
+            BackupCoordinator started = new BackupCoordinator(
+                    parts.bucket(),
+                    manifests,
+                    new ClusterAccess(node.id(), node.stores().metadata(), node.peers(), node::catchUp, node::applied));
+            coordinator = started;
+            started.start();
         }
     }
 
@@ -94,6 +96,18 @@ public final class BackupAssembly implements FeatureAssembly {
             sink.value(
                     BrokerMetrics.BACKUP_AGE, Math.max(0, parts.bucket().clock().wallMillis() - since) / 1e3);
             parts.bucket().store().read(sink);
+        }
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        if (parts != null) {
+            parts.manifests().report(alerts);
+            parts.logs().report(alerts);
+        }
+        BackupCoordinator running = coordinator;
+        if (running != null) {
+            running.report(alerts);
         }
     }
 

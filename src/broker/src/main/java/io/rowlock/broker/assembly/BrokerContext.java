@@ -3,6 +3,7 @@ package io.rowlock.broker.assembly;
 import io.rowlock.broker.api.topics.ServedTopics;
 import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.ReplicaManager;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -83,6 +85,15 @@ public record BrokerContext(
     CompletionStage<Void> catchUp() {
         return Stages.call(() -> stores.metadata().changesSince(image().version()))
                 .thenCompose(delta -> metadata.awaitVersion(delta.version()));
+    }
+
+    /** Changes metadata entries, and completes when this node has applied the change. */
+    CompletionStage<Void> updateEntries(Consumer<EntryEditor> change) {
+        return Stages.call(() -> stores.metadata().updateEntries(entries -> {
+                    change.accept(entries);
+                    return true;
+                }))
+                .thenCompose(done -> applied(done.version()));
     }
 
     TopicCreator newTopicCreator(ServedTopics served) {

@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.metrics.MetricSink;
 
 /**
@@ -12,4 +13,7 @@ public interface FeatureAssembly {
 
     /** Writes the feature's metrics. */
     default void read(MetricSink sink) {}
+
+    /** Reports the feature's current problems. Must not block. */
+    default void report(AlertSink alerts) {}
 }

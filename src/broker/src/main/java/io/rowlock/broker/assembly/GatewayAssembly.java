@@ -1,16 +1,13 @@
 package io.rowlock.broker.assembly;
 
-import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.gateway.CallerLogins;
 import io.rowlock.broker.gateway.CallerThrottles;
 import io.rowlock.broker.gateway.RequestForwarder;
 import io.rowlock.broker.wire.GatewayService;
 import io.rowlock.net.peer.PeerNetwork;
-import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /** The gateway, which runs Kafka requests for callers that have no Kafka connection. */
 public final class GatewayAssembly implements FeatureAssembly {
@@ -24,17 +21,10 @@ public final class GatewayAssembly implements FeatureAssembly {
         this.node = node;
         node.peers().serve(ApiKey.GATEWAY, service);
         this.forwarder = new RequestForwarder(node::image, node.scheduler());
-        CallerLogins logins = new CallerLogins(security.authenticator(), node::image, this::commit, node.scheduler());
+        CallerLogins logins =
+                new CallerLogins(security.authenticator(), node::image, node::updateEntries, node.scheduler());
         CallerThrottles throttles = new CallerThrottles(node.clock(), node.scheduler());
         this.gateway = new BrokerGateway(node.id(), service, forwarder, node.authorizer(), logins, throttles);
-    }
-
-    private CompletionStage<Void> commit(Consumer<EntryEditor> change) {
-        return Stages.call(() -> node.stores().metadata().updateEntries(entries -> {
-                    change.accept(entries);
-                    return true;
-                }))
-                .thenCompose(done -> node.applied(done.version()));
     }
 
     public BrokerGateway gateway() {

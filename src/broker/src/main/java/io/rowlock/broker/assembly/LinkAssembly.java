@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.audit.ChangeAudit;
 import io.rowlock.broker.cluster.link.LinkDefinition;
@@ -155,6 +156,14 @@ public final class LinkAssembly implements FeatureAssembly {
         if (parts != null) {
             parts.partitions().read(sink);
             parts.coordinator().read(sink);
+        }
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        Running parts = running;
+        if (parts != null) {
+            parts.coordinator().report(alerts);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.outbox.RelayEnvironment;
@@ -9,14 +11,17 @@ import io.rowlock.broker.outbox.leader.OutboxAppendService;
 import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.protocol.ApiKey;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 
 /** The outbox relays, and the peer APIs with which they append and their sinks read. */
 public final class OutboxAssembly implements FeatureAssembly {
 
     private final RelayEnvironment environment;
+    private final Map<String, OutboxRelay> relays = new ConcurrentSkipListMap<>();
 
     public OutboxAssembly(BrokerContext node, AutoTopicCreation autoCreation) {
         node.peers()
@@ -42,7 +47,8 @@ public final class OutboxAssembly implements FeatureAssembly {
                 node.clock(),
                 node.scheduler(),
                 node.random(),
-                node.ports().schemas());
+                node.ports().schemas(),
+                losses -> node.updateEntries(entries -> Loss.report(entries, losses)));
     }
 
     /** A row is parked only if it is invalid with the latest metadata and the latest schemas. */
@@ -65,6 +71,13 @@ public final class OutboxAssembly implements FeatureAssembly {
     }
 
     public OutboxRelay newRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
-        return new OutboxRelay(name, source, environment, thread, sinkThread);
+        OutboxRelay relay = new OutboxRelay(name, source, environment, thread, sinkThread);
+        relays.put(name, relay);
+        return relay;
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        relays.values().forEach(relay -> relay.report(alerts));
     }
 }

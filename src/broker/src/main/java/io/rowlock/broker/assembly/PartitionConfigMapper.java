@@ -63,7 +63,8 @@ final class PartitionConfigMapper {
                 tiering.enabled() && !linked,
                 tiering.copyDisabled(),
                 new RetentionConfig(
-                        true, tiering.localRetentionMs(), tiering.localRetentionBytes(), settings.fileDeleteDelayMs()));
+                        true, tiering.localRetentionMs(), tiering.localRetentionBytes(), settings.fileDeleteDelayMs()),
+                tiering.continuesInOutage());
     }
 
     /** Null also for a tiered topic whose policy comes from a changed default. */

@@ -1,5 +1,7 @@
 package io.rowlock.broker.outbox;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.NodeInfo;
@@ -242,5 +244,13 @@ public final class OutboxRelay {
         sink.value(BrokerMetrics.OUTBOX_AGE, known.age().toMillis() / 1000.0, name);
         sink.value(BrokerMetrics.OUTBOX_PARKED, known.parkedRows(), name);
         sinks.read(sink);
+    }
+
+    /** Reports the problems of the relay and its sinks. */
+    public void report(AlertSink alerts) {
+        if (!stopping) {
+            alerts.report(AlertKind.OUTBOX_FAILING, outage);
+            sinks.report(alerts);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.rowlock.broker.outbox;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.broker.partition.PartitionSettings;
 import io.rowlock.broker.peer.PeerRequests;
@@ -12,6 +13,7 @@ import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.schema.RecordSchemas;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -38,4 +40,5 @@ public record RelayEnvironment(
         Clock clock,
         Scheduler scheduler,
         RandomSource random,
-        RecordSchemas schemas) {}
+        RecordSchemas schemas,
+        Function<List<Loss>, CompletionStage<Void>> reportLosses) {}

@@ -69,6 +69,7 @@ final class RelaySession {
     private final RelayPartitions relayPartitions;
     private final LeaderClient leaders;
     private final ParkingCheck rejections;
+    private final PositionRewind positions;
 
     /** Each round takes the next epoch, and a new producer id once the epochs are used up. */
     private long producerId = RecordBatch.NO_PRODUCER_ID;
@@ -92,6 +93,7 @@ final class RelaySession {
         this.relayedRows = relayedRows;
         this.relayPartitions = new RelayPartitions(environment.clock());
         this.leaders = new LeaderClient(environment, thread);
+        this.positions = new PositionRewind(name, source, environment, thread);
         this.rejections = new ParkingCheck(environment, thread);
     }
 
@@ -169,7 +171,7 @@ final class RelaySession {
         MetadataImage image = environment.image().get();
         OutboxChanges settled = new OutboxChanges();
         int confirmed = relayPartitions.settle(settled, image);
-        return write(settled).thenCompose(written -> {
+        return positions.applyNew(image).thenCompose(rewound -> write(settled)).thenCompose(written -> {
             relayedRows.add(confirmed);
             leaders.sendInBackground(relayPartitions.toRetry());
             if (relayPartitions.pendingBytes() > OutboxSource.PENDING_MEMORY_MAX) {

@@ -1,5 +1,7 @@
 package io.rowlock.broker.stats;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
@@ -13,10 +15,13 @@ import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.NodeStatsRequest;
 import io.rowlock.protocol.message.NodeStatsResponse;
+import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsClient;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsSample;
 import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads metrics of any node with the peer API NodeStats. The caller authorizes its user. Thread-safe and non-blocking. */
 public final class NodeStats {
@@ -36,12 +42,16 @@ public final class NodeStats {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int ALERTS_PER_KIND_MAX = 100;
+    private static final int ALERT_LENGTH_MAX = 2_000;
+
     private final int nodeId;
     private final Supplier<MetadataImage> image;
     private final PeerRequests peers;
     private final Clock clock;
     private final TrafficHistory traffic;
     private final PushingClients clients;
+    private final Consumer<AlertSink> alerts;
     private volatile Consumer<MetricSink> source;
 
     /**
@@ -56,9 +66,11 @@ public final class NodeStats {
             Clock clock,
             Executor executor,
             Consumer<MetricSink> source,
+            Consumer<AlertSink> alerts,
             TrafficHistory traffic,
             PushingClients clients) {
         this.clients = clients;
+        this.alerts = alerts;
         this.traffic = traffic;
         this.nodeId = nodeId;
         this.image = image;
@@ -76,10 +88,22 @@ public final class NodeStats {
 
     /** Fails if the node does not respond, or may be too old for the request. */
     public CompletionStage<Reading> read(int node, List<Metric> metrics) {
-        return send(
-                node,
-                new NodeStatsRequest()
-                        .setMetrics(metrics.stream().map(Metric::name).toList()));
+        return send(node, request(metrics));
+    }
+
+    /** Like {@link #read}, with the problems that the node's features report. */
+    public CompletionStage<Reading> readWithAlerts(int node, List<Metric> metrics) {
+        return send(node, request(metrics).setAlerts(true));
+    }
+
+    /** Like {@link #readWithAlerts} for this node, and passes all its metrics to {@code others}. May block briefly. */
+    public Reading readLocally(List<Metric> metrics, MetricSink others) {
+        return Reading.of(collectMetrics(request(metrics).setAlerts(true), others));
+    }
+
+    private static NodeStatsRequest request(List<Metric> metrics) {
+        return new NodeStatsRequest()
+                .setMetrics(metrics.stream().map(Metric::name).toList());
     }
 
     /** Reads the recent traffic of a topic, or of {@link TrafficHistory#ALL_TOPICS}. Fails as {@link #read} does. */
@@ -112,13 +136,29 @@ public final class NodeStats {
                     new IllegalStateException("the feature " + Feature.SECURITY.featureName() + " is off"));
         }
         return peers.send(node, ApiKey.NODE_STATS, request, NodeStatsResponse.class, TIMEOUT)
-                .thenApply(response ->
-                        new Reading(response.timeMs(), response.samples(), response.traffic(), response.clients()));
+                .thenApply(Reading::of);
     }
 
-    /** The metrics of one node. Topics are summed up. */
+    /**
+     * The metrics of one node. Topics are summed up.
+     *
+     * @param alerts null unless they were requested, and the node's release reports them
+     */
     public record Reading(
-            long timeMs, List<StatsSample> samples, List<TrafficRate> traffic, List<StatsClient> clients) {
+            long timeMs,
+            List<StatsSample> samples,
+            List<TrafficRate> traffic,
+            List<StatsClient> clients,
+            @Nullable List<StatsAlert> alerts) {
+
+        private static Reading of(NodeStatsResponse response) {
+            return new Reading(
+                    response.timeMs(),
+                    response.samples(),
+                    response.traffic(),
+                    response.clients(),
+                    response.reportsAlerts() ? response.alerts() : null);
+        }
 
         /** Returns the sum over all labels, or 0. */
         public double value(Metric metric) {
@@ -148,11 +188,18 @@ public final class NodeStats {
                     .setTimeMs(clock.wallMillis())
                     .setClients(ClientStats.describe(clients, client));
         }
+        return collectMetrics(request, null);
+    }
+
+    private NodeStatsResponse collectMetrics(NodeStatsRequest request, @Nullable MetricSink others) {
         Set<String> wanted = new HashSet<>(request.metrics());
         Map<List<String>, StatsSample> samples = new LinkedHashMap<>();
         source.accept(new MetricSink() {
             @Override
             public void value(Metric metric, double value, String... labels) {
+                if (others != null) {
+                    others.value(metric, value, labels);
+                }
                 if (wanted.contains(metric.name())) {
                     String label = labels.length == 0 || metric.labels().get(0).equals("topic") ? "" : labels[0];
                     StatsSample sum = samples.computeIfAbsent(
@@ -165,8 +212,29 @@ public final class NodeStats {
             @Override
             public void histogram(Metric metric, LatencyHistogram durations, String... labels) {
                 // The response has only counters and gauges.
+                if (others != null) {
+                    others.histogram(metric, durations, labels);
+                }
             }
         });
-        return new NodeStatsResponse().setTimeMs(clock.wallMillis()).setSamples(List.copyOf(samples.values()));
+        return new NodeStatsResponse()
+                .setTimeMs(clock.wallMillis())
+                .setSamples(List.copyOf(samples.values()))
+                .setReportsAlerts(request.alerts())
+                .setAlerts(request.alerts() ? collectAlerts() : List.of());
+    }
+
+    private List<StatsAlert> collectAlerts() {
+        List<StatsAlert> found = new ArrayList<>();
+        Map<AlertKind, Integer> counts = new EnumMap<>(AlertKind.class);
+        alerts.accept((kind, topic, message) -> {
+            if (counts.merge(kind, 1, Integer::sum) <= ALERTS_PER_KIND_MAX) {
+                found.add(new StatsAlert()
+                        .setKind(kind.label())
+                        .setTopic(topic)
+                        .setMessage(message.substring(0, Math.min(message.length(), ALERT_LENGTH_MAX))));
+            }
+        });
+        return found;
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
@@ -35,6 +36,8 @@ final class SimOutbox {
         MOVES_EARLY
     }
 
+    record Position(long nextOffset, long updatedAtMillis) {}
+
     private record Scheduled(OutboxRow row, long dueMillis) {}
 
     /** The tables at one time. */
@@ -48,6 +51,9 @@ final class SimOutbox {
     final String name;
     final SimSinks sinks;
     MoveBug bug = MoveBug.NONE;
+
+    /** The positions of one group in partition 0, by topic. */
+    final Map<String, Position> positions = new TreeMap<>();
 
     private final SimWorld world;
     private TreeMap<Long, OutboxRow> rows = new TreeMap<>();
@@ -200,6 +206,36 @@ final class SimOutbox {
             @Override
             public CompletionStage<Poll> poll(int rowsMax, int bytesMax) {
                 return call(() -> moveDue(rowsMax));
+            }
+
+            @Override
+            public CompletionStage<List<ConsumerPosition>> positionsAfter(@Nullable ConsumerPosition last) {
+                return call(() -> last != null
+                        ? List.of()
+                        : positions.entrySet().stream()
+                                .map(each -> new ConsumerPosition(
+                                        "sql",
+                                        each.getKey(),
+                                        0,
+                                        each.getValue().nextOffset(),
+                                        null,
+                                        -1,
+                                        each.getValue().updatedAtMillis(),
+                                        Duration.ofMillis(world.nowMillis()
+                                                - each.getValue().updatedAtMillis())))
+                                .toList());
+            }
+
+            @Override
+            public CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets) {
+                return call(() -> {
+                            offsets.forEach((read, offset) -> positions.replace(
+                                    read.topic(),
+                                    new Position(read.nextOffset(), read.version()),
+                                    new Position(offset, world.nowMillis())));
+                            return true;
+                        })
+                        .thenAccept(done -> {});
             }
 
             @Override

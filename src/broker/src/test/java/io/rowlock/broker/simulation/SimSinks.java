@@ -58,7 +58,8 @@ final class SimSinks {
     /** @param target receives each applied write */
     Entry add(String topic, Sink.Mode mode, Consumer<SinkChanges> target) {
         Entry entry = new Entry(
-                new Sink(entries.size(), topic, mode, true, Principal.ANONYMOUS, 0, null, Map.of(), null), target);
+                new Sink(entries.size(), topic, mode, true, Principal.ANONYMOUS, 0, null, Map.of(), null, false),
+                target);
         entries.add(entry);
         return entry;
     }

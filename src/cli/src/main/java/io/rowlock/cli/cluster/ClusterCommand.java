@@ -216,6 +216,30 @@ public final class ClusterCommand extends ClientCommand {
         });
     }
 
+    @Command(
+            name = "elect-unclean",
+            description = {
+                "Give partitions without a leader one from outside the ISR.",
+                "It downloads what the bucket has. Other records that it lacks are lost."
+            })
+    int electUnclean(
+            @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics.") @Nullable
+                    List<String> topics,
+            @Mixin Confirmation confirmation) {
+        return run(session -> {
+            List<TopicPartition> partitions = UncleanElection.candidates(session, topics == null ? List.of() : topics);
+            String count = Output.count(partitions.size(), "partition");
+            if (!partitions.isEmpty()) {
+                confirmation.require(
+                        terminal,
+                        "Elect leaders for " + count + ", such as " + partitions.get(0)
+                                + ", and give up the records that they and the bucket lack?");
+                UncleanElection.run(session, partitions);
+            }
+            output().done(new Row().with("elected", partitions.size()), "Elected leaders for " + count + ".");
+        });
+    }
+
     @Command(description = "Remove a drained and stopped node from the cluster.")
     int unregister(
             @Parameters(paramLabel = "NODE", description = "A node id.") int node, @Mixin Confirmation confirmation) {

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.TopicConfigs;
 import io.rowlock.systemtest.differential.AcceptedDifference;
@@ -70,7 +69,7 @@ class CompatibilityTest {
         try (Admin admin = Clients.admin(server)) {
             // A node lists the settings of schema validation only where a topic sets them.
             Map<String, String> schemaDefaults = TopicConfigs.all().stream()
-                    .filter(setting -> SchemaConfigs.contains(setting.name()))
+                    .filter(setting -> TopicConfigs.isRowlocks(setting.name()))
                     .collect(Collectors.toMap(Setting::name, setting -> String.valueOf(setting.defaultValue())));
             String topic = Clients.topic(server, "compatibility", 1, schemaDefaults);
             String table = topicSettings(settings(admin, ConfigResource.Type.TOPIC, topic));

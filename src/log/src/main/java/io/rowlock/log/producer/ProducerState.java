@@ -321,6 +321,13 @@ public final class ProducerState {
         return ProducerSnapshot.encode(EvictedProducersFile.below(producers, offset), List.of(), null);
     }
 
+    /** Like {@link #encodeBelow}, for all batches of the producers that have written since that time. */
+    public byte[] encodeActiveSince(long millis) {
+        Map<Long, ProducerEntry> recent = EvictedProducersFile.below(producers, Long.MAX_VALUE);
+        recent.values().removeIf(entry -> entry.lastTimestamp() < millis);
+        return ProducerSnapshot.encode(recent, List.of(), null);
+    }
+
     /** Replaces the state with a snapshot. */
     void load(ProducerSnapshot.Content snapshot) {
         clear();

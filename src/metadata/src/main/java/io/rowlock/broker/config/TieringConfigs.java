@@ -7,7 +7,7 @@ import static io.rowlock.broker.config.ValueRule.atLeast;
 import java.util.List;
 import java.util.Map;
 
-/** Kafka's topic configs for tiered storage. */
+/** The topic configs for tiered storage. */
 public final class TieringConfigs {
 
     /** The value of a local limit that equals the topic's total limit. */
@@ -28,8 +28,15 @@ public final class TieringConfigs {
     public static final Setting LOCAL_RETENTION_BYTES = local(
             "local.retention.bytes", "How many bytes of a tiered partition stay on disk. -2 means retention.bytes.");
 
+    /** Apache Kafka does not have it. */
+    public static final Setting OUTAGE_POLICY = Setting.named("remote.log.outage.policy", SettingType.STRING, "wait")
+            .validatedBy(ValueRule.oneOf("wait", "continue"))
+            .documented(
+                    "Whether compaction and eviction wait for uploads during an outage of the bucket. With continue, a tiered"
+                            + " topic loses the records that exceed its local limits before their upload, and keeps the earlier ones.");
+
     static final List<Setting> ALL =
-            List.of(ENABLE, COPY_DISABLE, DELETE_ON_DISABLE, LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES);
+            List.of(ENABLE, COPY_DISABLE, DELETE_ON_DISABLE, LOCAL_RETENTION_MS, LOCAL_RETENTION_BYTES, OUTAGE_POLICY);
 
     /** The broker setting. */
     public static final Setting SYSTEM_ENABLE = Setting.named("remote.log.storage.system.enable", BOOLEAN, "false")

@@ -33,6 +33,15 @@ public final class TieringRules {
         }
     }
 
+    /** Release 18d862f0 stops serving a topic that has {@link TieringConfigs#OUTAGE_POLICY}. */
+    public static void checkOutagePolicy(Map<String, String> configs, boolean featureEnabled) {
+        if (!featureEnabled && configs.containsKey(TieringConfigs.OUTAGE_POLICY.name())) {
+            throw invalid(
+                    TieringConfigs.OUTAGE_POLICY,
+                    "remote.log.outage.policy needs the feature rowlock.recovery.version. Upgrade all nodes, then raise it.");
+        }
+    }
+
     private static void checkAvailable(BrokerSettings broker, boolean featureEnabled) {
         if (!broker.hasBucket()) {
             throw invalid(

@@ -7,14 +7,20 @@ import java.util.function.Function;
  *
  * @param localRetentionMs -1 is no limit, as in the next one
  */
-public record TieringSettings(boolean enabled, boolean copyDisabled, long localRetentionMs, long localRetentionBytes) {
+public record TieringSettings(
+        boolean enabled,
+        boolean copyDisabled,
+        long localRetentionMs,
+        long localRetentionBytes,
+        boolean continuesInOutage) {
 
     static TieringSettings of(Function<Setting, String> values) {
         return new TieringSettings(
                 Boolean.parseBoolean(values.apply(TieringConfigs.ENABLE)),
                 Boolean.parseBoolean(values.apply(TieringConfigs.COPY_DISABLE)),
                 local(values, TieringConfigs.LOCAL_RETENTION_MS, TopicConfigs.RETENTION_MS),
-                local(values, TieringConfigs.LOCAL_RETENTION_BYTES, TopicConfigs.RETENTION_BYTES));
+                local(values, TieringConfigs.LOCAL_RETENTION_BYTES, TopicConfigs.RETENTION_BYTES),
+                values.apply(TieringConfigs.OUTAGE_POLICY).equals("continue"));
     }
 
     private static long local(Function<Setting, String> values, Setting local, Setting total) {

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Every topic setting of Kafka 4.4, and the {@link SchemaConfigs}. */
+/** Every topic setting of Kafka 4.4, and Rowlock's own. */
 public final class TopicConfigs {
 
     /** Begins the names under which a link stores its state among a topic's configs. They are not settings. */
@@ -311,5 +311,10 @@ public final class TopicConfigs {
             }
         }
         return Collections.unmodifiableMap(byName);
+    }
+
+    /** Whether Apache Kafka lacks the setting. DescribeConfigs lists it only for topics that set it. */
+    public static boolean isRowlocks(String name) {
+        return SchemaConfigs.contains(name) || name.equals(TieringConfigs.OUTAGE_POLICY.name());
     }
 }

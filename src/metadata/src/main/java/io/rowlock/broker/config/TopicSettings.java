@@ -116,7 +116,7 @@ public final class TopicSettings {
     public static List<SettingValue> describe(Map<String, String> own, BrokerSettings broker) {
         Map<String, String> accepted = accepted(own);
         return TopicConfigs.all().stream()
-                .filter(setting -> accepted.containsKey(setting.name()) || !SchemaConfigs.contains(setting.name()))
+                .filter(setting -> accepted.containsKey(setting.name()) || !TopicConfigs.isRowlocks(setting.name()))
                 .map(setting -> describe(setting, accepted, broker))
                 .toList();
     }

@@ -5,6 +5,12 @@ import java.util.List;
 /** The definitions of all broker metrics. */
 public final class BrokerMetrics {
 
+    public static final Metric PROBLEMS = Metric.gauge(
+            "rowlock_problems",
+            "Problems that rowlock doctor lists: those of the cluster, and those of this node",
+            "kind",
+            "severity");
+
     public static final Metric REQUESTS =
             Metric.counter("rowlock_requests_total", "Requests received", "listener", "api");
     public static final Metric REQUEST_ERRORS = Metric.counter(
@@ -253,6 +259,7 @@ public final class BrokerMetrics {
     /** All of them. */
     public static List<Metric> all() {
         return List.of(
+                PROBLEMS,
                 REQUESTS,
                 REQUEST_ERRORS,
                 REQUEST_TIMES,

@@ -62,7 +62,7 @@ class KafkaSettingsTest {
 
     @Test
     void knowsNoSettingThatKafkaHasNotButItsOwn() throws IOException {
-        assertThat(TopicConfigs.all().stream().map(Setting::name).filter(name -> !SchemaConfigs.contains(name)))
+        assertThat(TopicConfigs.all().stream().map(Setting::name).filter(name -> !TopicConfigs.isRowlocks(name)))
                 .isSubsetOf(lines("kafka-topic-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());

@@ -84,7 +84,8 @@ class TieringRulesTest {
     void theBrokersLocalLimitsAreTheDefaults() {
         BrokerSettings broker = BrokerSettings.of(parse("log.local.retention.ms=60 log.local.retention.bytes=70"))
                 .withBucket();
-        assertThat(TopicSettings.resolve(TIERED, broker).tiering()).isEqualTo(new TieringSettings(true, false, 60, 70));
+        assertThat(TopicSettings.resolve(TIERED, broker).tiering())
+                .isEqualTo(new TieringSettings(true, false, 60, 70, false));
         assertThat(broker.ineffective()).isEmpty();
         assertThatThrownBy(() -> TieringRules.check(Map.of(), tiered("retention.ms=50"), broker, true))
                 .hasMessageStartingWith("Invalid value 60 for configuration local.retention.ms");

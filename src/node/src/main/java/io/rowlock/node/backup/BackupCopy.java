@@ -2,15 +2,21 @@ package io.rowlock.node.backup;
 
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Extent;
+import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.ObjectId;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.ports.Clock;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 
 /**
  * Copies the objects that a manifest lists to the new cluster's prefix, and skips those that are there. It verifies sections, pages and
@@ -40,6 +46,40 @@ record BackupCopy(Backup backup, Bucket target, Clock clock, PrintWriter out) {
                         }
                     };
                 });
+    }
+
+    /** Reads all copied records, and returns the backup without the damaged ones. */
+    Backup salvage() throws IOException, InterruptedException {
+        Map<PartitionId, Manifest.Listing> listings =
+                new ConcurrentHashMap<>(backup.manifest().partitions());
+        Set<Loss> losses = new ConcurrentSkipListSet<>(Comparator.comparing(Loss::message));
+        try (ParallelRequests requests = new ParallelRequests()) {
+            for (PartitionId id : backup.manifest().partitions().keySet()) {
+                TopicInfo topic = backup.metadata().topic(id.topicId());
+                if (topic == null) {
+                    continue;
+                }
+                requests.submit(() -> {
+                    PartitionSalvage salvage = new PartitionSalvage(
+                            target,
+                            id,
+                            backup.manifest().listing(id).index(),
+                            backup.manifest().id().number());
+                    listings.put(id, new Manifest.Listing(salvage.run(), 0));
+                    if (!salvage.gaps().isEmpty()) {
+                        losses.add(new Loss(
+                                Backup.ORIGIN,
+                                topic.name(),
+                                "Partition " + topic.name() + "-" + id.index()
+                                        + " was restored from a damaged backup. Its transactions may be partial,"
+                                        + " and its keys may have earlier values. It lacks the offsets "
+                                        + String.join(", ", salvage.gaps()) + "."));
+                    }
+                });
+            }
+            requests.await();
+        }
+        return backup.salvaged(listings, List.copyOf(losses));
     }
 
     private void copy(PartitionId partition, Extent extent) throws IOException {

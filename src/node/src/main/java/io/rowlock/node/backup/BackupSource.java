@@ -54,7 +54,7 @@ record BackupSource(ObjectStore store) {
             try {
                 Manifest manifest = options.allows(all.get(i)) ? bucket.readManifest(all.get(i)) : null;
                 if (manifest != null && manifest.recoverableAtMillis() >= 0) {
-                    return Backup.read(bucket, manifest);
+                    return Backup.read(bucket, manifest, options.ignoreDamage());
                 }
             } catch (DamagedObjectException e) {
                 out.println("Skipping manifest " + all.get(i).number() + ": " + e.getMessage() + ".");
@@ -68,6 +68,9 @@ record BackupSource(ObjectStore store) {
                         + options.describeLimit()
                         + ". Its manifests go from " + first.number() + ", begun at "
                         + Instant.ofEpochMilli(first.startedAtMillis())
-                        + ", to " + last.number() + ", begun at " + Instant.ofEpochMilli(last.startedAtMillis()) + ".");
+                        + ", to " + last.number() + ", begun at " + Instant.ofEpochMilli(last.startedAtMillis()) + "."
+                        + (options.ignoreDamage()
+                                ? ""
+                                : " If a section is damaged, --ignore-damage restores the rest."));
     }
 }

@@ -3,6 +3,8 @@ package io.rowlock.node.backup;
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.StartupSettings;
 import io.rowlock.node.registry.NodeRegistry;
 import io.rowlock.registry.store.RegistryFile;
 import io.rowlock.store.database.DirectConnections;
@@ -41,8 +43,9 @@ public class NodeSections {
     }
 
     /** The sections can be read once the registry has started. */
-    public List<BackupSection> all() {
+    public List<BackupSection> all(BrokerSettings settings) {
         return List.of(
+                new Section(SettingsSection.NAME, false, image -> SettingsSection.encode(StartupSettings.of(settings))),
                 new Section(OffsetsSection.NAME, true, image -> readOffsets()),
                 new Section(MetadataSection.NAME, false, MetadataSection::encode),
                 new Section(SCHEMAS, false, image -> readSchemas()));

@@ -89,8 +89,9 @@ public final class Restore {
                     dataSource,
                     connection -> begin(connection, state, plan.backup().manifest()));
             String clusterId = Objects.requireNonNull(claimed.clusterId());
-            Manifest manifest = copy(plan, clusterId);
-            ClusterRebuild.underLock(dataSource, connection -> finish(connection, claimed, plan, manifest));
+            RestorePlan copied = copy(plan, clusterId);
+            Manifest manifest = writeManifest(copied, clusterId);
+            ClusterRebuild.underLock(dataSource, connection -> finish(connection, claimed, copied, manifest));
             out.println("The cluster is restored, with the new id " + clusterId + ". Start the nodes.");
         } catch (IOException e) {
             throw unusable(e);
@@ -118,7 +119,7 @@ public final class Restore {
         }
         Bucket bucket = new Bucket(source.store(), begun.clusterId());
         try {
-            Backup backup = Backup.read(bucket, bucket.readManifest(begun.manifest()));
+            Backup backup = Backup.read(bucket, bucket.readManifest(begun.manifest()), options.ignoreDamage());
             out.println("Continuing an interrupted restore.");
             return backup;
         } catch (DamagedObjectException e) {
@@ -144,10 +145,11 @@ public final class Restore {
         return new State(ClusterRestore.begin(connection, origin), origin);
     }
 
-    private Manifest copy(RestorePlan plan, String clusterId) throws IOException, InterruptedException {
+    private RestorePlan copy(RestorePlan plan, String clusterId) throws IOException, InterruptedException {
         Bucket bucket = new Bucket(target, clusterId);
         out.println("Copying the objects to " + bucket.keys().root() + " in " + target.location() + ".");
-        List<String> damage = new BackupCopy(plan.backup(), bucket, clock, out).run();
+        BackupCopy copy = new BackupCopy(plan.backup(), bucket, clock, out);
+        List<String> damage = copy.run();
         damage.forEach(out::println);
         if (!damage.isEmpty() && !options.ignoreDamage()) {
             throw new BackupException(
@@ -156,10 +158,21 @@ public final class Restore {
                             + ". Put them back and repeat"
                             + " the command, choose an earlier backup with --manifest, or add --ignore-damage.");
         }
-        Manifest manifest = plan.manifest(clusterId);
-        if (!bucket.manifests(0).contains(manifest.id())) {
-            bucket.write(manifest);
+        if (!options.ignoreDamage()) {
+            return plan;
         }
+        out.println("Verifying all records.");
+        Backup salvaged = copy.salvage();
+        salvaged.losses().stream()
+                .skip(plan.backup().losses().size())
+                .forEach(loss -> out.println("LOSS " + loss.message()));
+        return new RestorePlan(salvaged, options);
+    }
+
+    /** Replaces that of an interrupted run, which may have found other damage. No node has read it. */
+    private Manifest writeManifest(RestorePlan plan, String clusterId) throws IOException {
+        Manifest manifest = plan.manifest(clusterId);
+        new Bucket(target, clusterId).write(manifest);
         return manifest;
     }
 
@@ -171,7 +184,9 @@ public final class Restore {
                 plan.image(),
                 plan.backup().offsets().nextProducerId(),
                 new BackupState(
-                        manifest.id(), 0, manifest.recoverableAtMillis(), manifest.bytes(), target.location(), ""));
+                        manifest.id(), 0, manifest.recoverableAtMillis(), manifest.bytes(), target.location(), ""),
+                plan.divergences(clock.wallMillis()),
+                plan.backup().losses());
         Sql sql = new Sql(connection);
         SavedOffsetRows.write(sql, plan.offsets());
         RegistryRestore.write(sql, plan.backup().schemas());

@@ -2,6 +2,7 @@ package io.rowlock.node.backup;
 
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
+import io.rowlock.broker.config.BrokerSettings;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId of the node whose settings the command has
  * @param nodes all nodes of the new cluster, or empty if they are unknown
  * @param ignoreDamage whether to finish without the objects that are missing or damaged
+ * @param broker that node's static settings
  */
 public record RestoreOptions(
         @Nullable String clusterId,
@@ -22,7 +24,8 @@ public record RestoreOptions(
         @Nullable Instant before,
         int nodeId,
         Set<Integer> nodes,
-        boolean ignoreDamage) {
+        boolean ignoreDamage,
+        BrokerSettings broker) {
 
     boolean allows(ManifestId id) {
         return (manifest == null || manifest == id.number())

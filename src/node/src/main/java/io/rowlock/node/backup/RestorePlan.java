@@ -8,7 +8,11 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.broker.config.StartupSettings;
 import io.rowlock.node.backup.BackupException.Subject;
 import io.rowlock.node.rebuild.MetadataSnapshot;
 import io.rowlock.store.group.SavedOffset;
@@ -18,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -65,7 +70,36 @@ record RestorePlan(Backup backup, RestoreOptions options) {
             topics.add(new TopicInfo(topic.id(), topic.name(), topic.internal(), partitions, topic.configs()));
         }
         MetadataImage metadata = backup.metadata();
-        return MetadataSnapshot.image(metadata.clusterId(), 0, topics, metadata.brokerOverrides(), metadata.entries());
+        Map<String, String> allNodes = new HashMap<>(metadata.brokerOverrides().allNodes());
+        allNodes.putAll(addedSettings());
+        return MetadataSnapshot.image(
+                metadata.clusterId(), 0, topics, metadata.brokerOverrides().withAllNodes(allNodes), metadata.entries());
+    }
+
+    /** The dynamic settings that stand in for the original's static ones. */
+    Map<String, String> addedSettings() {
+        StartupSettings original = backup.settings();
+        StartupSettings local = StartupSettings.of(options.broker());
+        BrokerOverrides dynamic = backup.metadata().brokerOverrides();
+        return original == null ? local.withoutOriginal(dynamic) : original.inheritedBy(local, dynamic);
+    }
+
+    /** Where each topic leaves the original's history, by topic id. A linked topic continues that of its source. */
+    Map<UUID, Divergence> divergences(long nowMillis) {
+        return image().topics().stream()
+                .filter(topic -> !LinkedTopic.isLinked(topic.configs()))
+                .collect(Collectors.toMap(
+                        TopicInfo::id,
+                        topic -> new Divergence(
+                                topic.id(),
+                                nowMillis,
+                                topic.partitions().stream()
+                                        .map(each ->
+                                                index(topic.id(), each.index()).recordsEnd())
+                                        .toList(),
+                                topic.partitions().stream()
+                                        .map(PartitionInfo::leaderEpoch)
+                                        .toList())));
     }
 
     /** A reassignment from this node to the original replicas. */

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.RestoredRights;
+import io.rowlock.broker.config.StartupSettings;
 import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.registry.store.SchemaEntry;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -49,7 +51,34 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
                         .count());
         printTransactions();
         printPlacement();
+        printSettings();
         printWarnings(backup.metadata());
+        out.println(
+                "Attach each application's database before its consumers start, so that the nodes lower the SQL positions that are beyond these end offsets.");
+        backup.losses().forEach(loss -> out.println("LOSS " + loss.message()));
+    }
+
+    private void printSettings() {
+        StartupSettings original = plan.backup().settings();
+        if (original == null) {
+            printSettings(
+                    "The backup lacks the original's startup settings. So that no record expires, the restore sets for all nodes: ",
+                    plan.addedSettings());
+        } else {
+            printSettings(
+                    "So that topics keep the original's defaults, the restore sets for all nodes: ",
+                    plan.addedSettings());
+            printSettings(
+                    "The original started with these broker settings, which this node lacks: ",
+                    original.missingIn(StartupSettings.of(plan.options().broker())));
+        }
+    }
+
+    private void printSettings(String heading, Map<String, String> values) {
+        if (!values.isEmpty()) {
+            out.println(
+                    heading + values.entrySet().stream().map(String::valueOf).collect(Collectors.joining(", ")));
+        }
     }
 
     private void printTopic(TopicInfo topic) {

@@ -96,6 +96,7 @@ public class BrokerEngine implements Engine {
                 .findFirst()
                 .filter(RequestTrace::isOn)
                 .ifPresent(started::trace);
+        started.alsoRead(certificates::read);
         started.attachOutbox(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool));
         settings.outboxSources().forEach(source -> started.attachOutbox(source.name(), JdbcOutboxSource.of(source)));
         outboxSources = settings.outboxSources();
@@ -130,7 +131,11 @@ public class BrokerEngine implements Engine {
         ObjectStore opened =
                 ObjectStores.open(bucket, last.exists() && last.location().equals(bucket.url()));
         store = opened;
-        return BackupConfig.of(opened, bucket.interval(), bucket.retention(), sections.all());
+        return BackupConfig.of(
+                opened,
+                bucket.interval(),
+                bucket.retention(),
+                sections.all(context.settings().broker()));
     }
 
     /** The applications' databases whose outboxes the engine relays. */
@@ -169,7 +174,6 @@ public class BrokerEngine implements Engine {
         RunningBroker running = broker;
         if (running != null) {
             running.read(sink);
-            certificates.read(sink);
         }
     }
 

@@ -67,6 +67,13 @@ final class RestoreCommand implements Callable<Integer> {
     String from = "";
 
     @Option(
+            names = "--from-region",
+            paramLabel = "REGION",
+            description = "The region of that bucket. Default: rowlock.object-storage.region.")
+    @Nullable
+    String fromRegion;
+
+    @Option(
             names = "--cluster",
             paramLabel = "ID",
             description = "The original's id. Needed if the URL has several clusters.")
@@ -92,7 +99,7 @@ final class RestoreCommand implements Callable<Integer> {
                     "The new cluster's nodes. Default: this node has all partitions until the original nodes start.")
     Set<Integer> nodes = new HashSet<>();
 
-    @Option(names = "--ignore-damage", description = "Finish without the objects that are damaged or missing.")
+    @Option(names = "--ignore-damage", description = "Read all objects, and restore what is intact at its offsets.")
     boolean ignoreDamage;
 
     @Option(names = "--dry-run", description = "Print what the backup has. Change nothing.")
@@ -107,7 +114,10 @@ final class RestoreCommand implements Callable<Integer> {
         CommandSettings.apply(spec, settingArguments);
         NodeSettings settings = NodeConfigReader.read().settings();
         try {
-            run(settings, new RestoreOptions(cluster, manifest, limit, settings.nodeId(), nodes, ignoreDamage));
+            run(
+                    settings,
+                    new RestoreOptions(
+                            cluster, manifest, limit, settings.nodeId(), nodes, ignoreDamage, settings.broker()));
             return ExitCode.OK.code();
         } catch (BackupException e) {
             throw withExitCode(e);
@@ -120,6 +130,10 @@ final class RestoreCommand implements Callable<Integer> {
     private @Nullable Instant checkArguments() {
         if (nodes.stream().anyMatch(id -> id < 0)) {
             throw new ParameterException(spec.commandLine(), "A node id is negative: write numbers of 0 or more.");
+        }
+        if (fromRegion != null && !fromRegion.matches("[A-Za-z0-9][\\w-]{0,62}")) {
+            throw new ParameterException(
+                    spec.commandLine(), "--from-region is '" + fromRegion + "': write a name such as eu-west-1.");
         }
         if (manifest != null && before != null) {
             throw new ParameterException(
@@ -153,7 +167,7 @@ final class RestoreCommand implements Callable<Integer> {
                     "The restored cluster needs a bucket, from which its nodes download the records: set"
                             + " rowlock.object-storage.url here and on every node. It may be the URL of --from.");
         }
-        try (ObjectStore source = ObjectStores.open(own.withUrl(from));
+        try (ObjectStore source = ObjectStores.open(own.withUrl(from).withRegion(fromRegion));
                 ObjectStore target = ObjectStores.open(own)) {
             Restore restore = new Restore(
                     source,

@@ -3,23 +3,38 @@ package io.rowlock.node.backup;
 import static io.rowlock.node.backup.SampleBackup.options;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.ByteBufUtil;
 import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.format.ChunkWriter;
+import io.rowlock.broker.backup.format.ExtentTree;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.store.group.SavedOffset;
 import io.rowlock.testkit.MemoryObjectStore;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The parts of a restore that need no database: the choice of the backup, the report and the copy. */
 class RestoreTest {
@@ -82,12 +97,14 @@ class RestoreTest {
             sample.write(number, number > 1);
         }
 
-        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false)))
+        assertThat(preview(new RestoreOptions(null, 3L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
                 .contains("Backup: manifest 3 ");
-        assertThat(preview(new RestoreOptions(null, null, Instant.ofEpochSecond(3), 1, Set.of(), false)))
+        assertThat(preview(new RestoreOptions(
+                        null, null, Instant.ofEpochSecond(3), 1, Set.of(), false, BrokerSettings.DEFAULTS)))
                 .contains("Backup: manifest 2 ");
         assertThatExceptionOfType(BackupException.class)
-                .isThrownBy(() -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false)))
+                .isThrownBy(
+                        () -> preview(new RestoreOptions(null, 1L, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
                 .withMessageContainingAll("no complete and readable backup with the manifest 1", "from 1", "to 4");
     }
 
@@ -105,9 +122,11 @@ class RestoreTest {
                 .withMessageContainingAll(
                         "--cluster", "original  manifest 1", "other  manifest 5, begun at 1970-01-01T00:01:00Z");
         assertThatExceptionOfType(BackupException.class)
-                .isThrownBy(() -> preview(new RestoreOptions("typo", null, null, 1, Set.of(), false)))
+                .isThrownBy(() ->
+                        preview(new RestoreOptions("typo", null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
                 .withMessageContaining("no backup of cluster typo");
-        assertThat(preview(new RestoreOptions(SampleBackup.CLUSTER, null, null, 1, Set.of(), false)))
+        assertThat(preview(new RestoreOptions(
+                        SampleBackup.CLUSTER, null, null, 1, Set.of(), false, BrokerSettings.DEFAULTS)))
                 .contains("of cluster original");
     }
 
@@ -128,5 +147,82 @@ class RestoreTest {
         sample.store.delete(List.of(sample.ordersChunk(4)));
         assertThat(copy(backup)).isEmpty();
         assertThat(target.keys()).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 7, 19})
+    void ignoringDamageKeepsAllOtherRecordsAtTheirOffsets(int lost) throws Exception {
+        sample.store.delete(List.of(sample.ordersChunk(lost)));
+        sample.store.damage(sample.ordersChunk(10), 40);
+        Bucket bucket = new Bucket(target, "new");
+        BackupCopy copy = new BackupCopy(sample.read(), bucket, new SystemClock(), new PrintWriter(out));
+        assertThat(copy.run()).hasSize(1);
+
+        Backup salvaged = copy.salvage();
+
+        assertThat(batches(
+                        bucket, salvaged.manifest().listing(SampleBackup.ORDERS).index()))
+                .map(RecordBatch::baseOffset)
+                .isEqualTo(LongStream.range(0, SampleBackup.ORDERS_END)
+                        .filter(offset -> offset != lost && offset != 10)
+                        .boxed()
+                        .toList());
+        assertThat(salvaged.losses()).singleElement().asString().contains("orders-0", lost + " to " + lost, "10 to 10");
+    }
+
+    @Test
+    void aTransactionWhoseAbortMarkerIsLostStaysAborted() throws IOException {
+        Bucket bucket = new Bucket(target, "new");
+        PartitionIndex index = PartitionIndex.EMPTY;
+        for (int offset = 0; offset < 3; offset++) {
+            ChunkWriter chunk = new ChunkWriter(index, 0);
+            RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE)
+                    .baseOffset(offset)
+                    .leaderEpoch(0)
+                    .producer(7, (short) 0, offset)
+                    .transactional();
+            chunk.add(
+                    ByteBufUtil.getBytes(batch.add(0, null, null).build()),
+                    offset < 2 ? List.of(new AbortedTransaction(7, 0, 1, 2)) : List.of());
+            index = chunk.upload(bucket, SampleBackup.ORDERS, 1, 1);
+        }
+        target.delete(List.of(target.keys().get(1)));
+
+        List<RecordBatch> batches = batches(bucket, new PartitionSalvage(bucket, SampleBackup.ORDERS, index, 1).run());
+
+        assertThat(batches).map(RecordBatch::baseOffset).containsExactly(0L, 1L, 2L);
+        assertThat(EndTransactionMarker.of(batches.get(1))).isEqualTo(new EndTransactionMarker(false, 0));
+    }
+
+    /** Each chunk has one. */
+    private static List<RecordBatch> batches(Bucket bucket, PartitionIndex index) throws IOException {
+        List<RecordBatch> batches = new ArrayList<>();
+        new ExtentTree(bucket, SampleBackup.ORDERS).forEach(index.extents(), extent -> {
+            if (extent.isChunk()) {
+                batches.add(new RecordBatch(bucket.readBlock(
+                        SampleBackup.ORDERS,
+                        extent,
+                        bucket.readFooter(SampleBackup.ORDERS, extent).blocks().get(0))));
+            }
+        });
+        return batches;
+    }
+
+    @Test
+    void ignoringDamageRestoresWithoutALostSection() throws Exception {
+        sample.store.delete(List.of(sample.section(sample.write(1, true), NodeSections.SCHEMAS)));
+
+        assertThatThrownBy(() -> preview(options())).hasMessageContaining("--ignore-damage");
+        assertThat(preview(new RestoreOptions(null, null, null, 1, Set.of(), true, BrokerSettings.DEFAULTS)))
+                .contains("orders: end offsets 20", "LOSS The schemas are not restored");
+    }
+
+    @Test
+    void aBackupWithoutStartupSettingsRestoresWithUnlimitedRetention() throws IOException {
+        assertThat(new RestorePlan(sample.read(), options())
+                        .image()
+                        .brokerOverrides()
+                        .allNodes())
+                .containsExactly(Map.entry("log.retention.ms", "-1"));
     }
 }

@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.node.rebuild.MetadataSnapshot;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
@@ -119,7 +120,7 @@ final class SampleBackup {
     }
 
     Backup read() throws IOException {
-        return Backup.read(bucket, write(1, true));
+        return Backup.read(bucket, write(1, true), false);
     }
 
     String ordersChunk(long offset) throws IOException {
@@ -134,6 +135,6 @@ final class SampleBackup {
 
     /** The options for node 1. */
     static RestoreOptions options(Integer... nodes) {
-        return new RestoreOptions(null, null, null, 1, Set.of(nodes), false);
+        return new RestoreOptions(null, null, null, 1, Set.of(nodes), false, BrokerSettings.DEFAULTS);
     }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -197,6 +198,18 @@ public final class Partition {
     /** Like {@link #activeProducers}, without those of a link's source, whose ids may also be in use in this cluster. */
     public CompletionStage<List<ActiveProducer>> localProducers() {
         return producers(false);
+    }
+
+    /** A snapshot of the producers that have written within the period. Empty unless the log is open. Any thread. */
+    public CompletionStage<byte[]> recentProducers(Duration period) {
+        AtomicReference<byte[]> snapshot = new AtomicReference<>(new byte[0]);
+        return owner.run(this, () -> {
+                    PartitionLog current = log.log();
+                    if (current != null) {
+                        snapshot.set(current.producers().snapshotOfLast(period));
+                    }
+                })
+                .thenApply(done -> snapshot.get());
     }
 
     private CompletionStage<List<ActiveProducer>> producers(boolean withCopied) {

@@ -3,6 +3,8 @@ package io.rowlock.store.metadata;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.loss.Divergence;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.BucketRestoreRules;
 import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.store.jdbc.DatabaseContents;
@@ -10,6 +12,8 @@ import io.rowlock.store.jdbc.Sql;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The SQL with which {@code rowlock restore} turns an unused database into a new cluster. */
@@ -61,9 +65,15 @@ public final class ClusterRestore {
     }
 
     /** See {@link BucketRestoreRules#finish}. To be called {@linkplain ClusterRebuild#underLock under the lock}. */
-    public static void finish(Connection connection, MetadataImage image, long nextProducerId, BackupState backup) {
+    public static void finish(
+            Connection connection,
+            MetadataImage image,
+            long nextProducerId,
+            BackupState backup,
+            Map<UUID, Divergence> divergences,
+            List<Loss> losses) {
         ClusterLock.transact(new Sql(connection), WritePriority.ELECTION, tx -> {
-            BucketRestoreRules.finish(tx, image, nextProducerId, backup);
+            BucketRestoreRules.finish(tx, image, nextProducerId, backup, divergences, losses);
             return true;
         });
     }

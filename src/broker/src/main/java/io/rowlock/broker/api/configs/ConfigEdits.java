@@ -61,6 +61,7 @@ final class ConfigEdits {
                 }
                 BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
                 TopicSettings.checkConsistency(next, broker);
+                TieringRules.checkOutagePolicy(next, features.isEnabled(Feature.RECOVERY));
                 SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
                 TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
                 return new Replace(LinkedTopic.withSettings(

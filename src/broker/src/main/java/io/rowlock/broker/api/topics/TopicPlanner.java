@@ -101,6 +101,8 @@ final class TopicPlanner {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
             TopicSettings.checkConsistency(configs, settings);
+            TieringRules.checkOutagePolicy(
+                    configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY));
             SchemaConfigs.checkAvailable(
                     Map.of(), configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.SCHEMA_VALIDATION));
             TieringRules.check(

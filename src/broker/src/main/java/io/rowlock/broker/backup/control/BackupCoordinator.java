@@ -1,10 +1,13 @@
 package io.rowlock.broker.backup.control;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestAdoption;
@@ -15,6 +18,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.ports.async.Stages;
@@ -40,12 +44,14 @@ public final class BackupCoordinator {
     private static final System.Logger LOG = System.getLogger(BackupCoordinator.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+    private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
 
     private final BucketContext node;
     private final ManifestCache manifests;
     private final ClusterAccess cluster;
     private final ObjectCollector collector;
     private final OutageLogger outage;
+    private final ObjectAudit audit = new ObjectAudit();
 
     // Used by one stage at a time.
     private @Nullable RecordBarrier barrier;
@@ -65,19 +71,41 @@ public final class BackupCoordinator {
     public void start() {
         Stages.call(() -> isDue(node.image()) ? publishNext() : CompletableFuture.<Void>completedFuture(null))
                 .exceptionallyCompose(
-                        failure -> report(failure).thenCompose(done -> node.pause(node.within(RETRY_DELAY))))
+                        failure -> storeProblem(failure).thenCompose(done -> node.pause(node.within(RETRY_DELAY))))
                 .thenCompose(done -> node.pause(node.within(CHECK_INTERVAL)))
                 .thenRun(this::start);
     }
 
-    private boolean isDue(MetadataImage image) {
-        int lowest = image.nodes().stream()
+    /** Any node reports an overdue backup, because the node that should publish it may hang or have no bucket. */
+    public void report(AlertSink alerts) {
+        MetadataImage image = node.image();
+        BackupState state = BackupState.in(image);
+        Duration limit = node.config().interval().multipliedBy(2).plus(OVERDUE_AFTER);
+        if (!state.problem().isEmpty()) {
+            alerts.report(AlertKind.BACKUP_PROBLEM, "", "The backup has a problem: " + state.problem());
+        } else if (node.runningSince(state.recoverableAtMillis()).compareTo(limit) > 0) {
+            alerts.report(
+                    AlertKind.BACKUP_PROBLEM,
+                    "",
+                    "The backup is overdue. Check the log and rowlock.object-storage.url of node " + idIn(image)
+                            + ", and that the feature " + Feature.OBJECT_STORAGE.featureName() + " is on.");
+        }
+        if (idIn(image) == cluster.nodeId()) {
+            collector.report(alerts);
+        }
+    }
+
+    private static int idIn(MetadataImage image) {
+        return image.nodes().stream()
                 .filter(NodeInfo::isActive)
                 .mapToInt(NodeInfo::id)
                 .min()
                 .orElse(-1);
+    }
+
+    private boolean isDue(MetadataImage image) {
         BackupState state = BackupState.in(image);
-        return lowest == cluster.nodeId()
+        return idIn(image) == cluster.nodeId()
                 && FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE)
                 && (state.timeline() != ProducerIdFloor.of(image)
                         || Math.abs(node.clock().wallMillis() - state.manifest().startedAtMillis())
@@ -91,11 +119,20 @@ public final class BackupCoordinator {
         return node.run(node.config().pools().control(), () -> newestManifest(image))
                 .thenCompose(base -> base.id().equals(state.manifest()) && state.timeline() == timeline
                         ? CompletableFuture.completedFuture(base)
-                        : publish(state.manifest(), timeline, base, "").thenApply(done -> base))
-                .thenCompose(base -> barrierFor(base)
-                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting).run())
-                        .thenCompose(result -> publish(base.id(), timeline, result.manifest(), result.problem())
-                                .thenRun(() -> onPublished(result))));
+                        : publish(
+                                        state.manifest(),
+                                        timeline,
+                                        new ManifestRound.Result(base, state.problem(), state.audit(), List.of()))
+                                .thenApply(done -> base))
+                .thenCompose(base -> collect(base, state.audit())
+                        .thenCompose(
+                                result -> publish(base.id(), timeline, result).thenRun(() -> onPublished(result))));
+    }
+
+    private CompletionStage<ManifestRound.Result> collect(Manifest base, AuditState audited) {
+        return node.run(node.config().pools().control(), () -> audit.advance(node.bucket(), base, audited))
+                .thenCompose(found -> barrierFor(base)
+                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting, found).run()));
     }
 
     private Manifest newestManifest(MetadataImage image) throws IOException {
@@ -167,14 +204,21 @@ public final class BackupCoordinator {
         return sections;
     }
 
-    private CompletionStage<Void> publish(ManifestId expected, long timeline, Manifest manifest, String problem) {
+    private CompletionStage<Void> publish(ManifestId expected, long timeline, ManifestRound.Result result) {
+        Manifest manifest = result.manifest();
         MetadataImage image = node.image();
         List<PartitionId> deleted = image.entries().get(DeletedRecords.STORED).keySet().stream()
                 .filter(id -> image.topic(id.topicId()) == null)
                 .toList();
         BackupState next = new BackupState(
-                        manifest.id(), timeline, manifest.recoverableAtMillis(), manifest.bytes(), "", "")
-                .withProblem(node.store().location(), problem);
+                        manifest.id(),
+                        timeline,
+                        manifest.recoverableAtMillis(),
+                        manifest.bytes(),
+                        "",
+                        "",
+                        result.audit())
+                .withProblem(node.store().location(), result.problem());
         // An eviction needs two manifests, so the next one has no evicted records of a topic that the metadata lacks.
         boolean farAhead = manifest.id().number() > expected.number() + 1;
         long keepUntil = node.clock().wallMillis() + node.config().retention().toMillis();
@@ -184,6 +228,7 @@ public final class BackupCoordinator {
                             && entries.get(ProducerIdFloor.STORED) == timeline;
                     if (follows) {
                         next.storeIn(entries);
+                        Loss.report(entries, result.losses());
                         DeletedRecords.remove(entries, deleted);
                         if (farAhead) {
                             ManifestAdoption.keepUnknownPartitions(entries, keepUntil);
@@ -227,7 +272,7 @@ public final class BackupCoordinator {
     }
 
     /** Stores the failure for the SQL view, at most once in an interval. Never fails. */
-    private CompletionStage<Boolean> report(Throwable failure) {
+    private CompletionStage<Boolean> storeProblem(Throwable failure) {
         outage.failed(failure);
         long now = node.clock().monotonicNanos();
         if (!BackupState.in(node.image()).problem().isEmpty()

@@ -5,6 +5,7 @@ import io.rowlock.broker.backup.format.ObjectId;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.state.BucketContext;
+import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestAdoption;
 import io.rowlock.broker.cluster.backup.ManifestId;
@@ -12,6 +13,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
@@ -22,20 +24,25 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the next manifest from the leaders, and writes it to the bucket. Its stages run one after the other. */
 final class ManifestRound {
 
+    private static final System.Logger LOG = System.getLogger(ManifestRound.class.getName());
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration FIRST_POLL = Duration.ofMillis(50);
     private static final Duration POLL_MAX = Duration.ofSeconds(2);
@@ -43,19 +50,25 @@ final class ManifestRound {
     /** After this time, or one interval, a manifest lists what there is. */
     private static final Duration FLUSH_TIME_MAX = Duration.ofMinutes(1);
 
-    /** @param problem why the offsets stay as they were, or empty */
-    record Result(Manifest manifest, String problem) {}
+    /** @param problem what the manifest lacks, or empty */
+    record Result(Manifest manifest, String problem, AuditState audit, List<Loss> losses) {}
 
     private final BucketContext node;
     private final ClusterAccess cluster;
     private final Manifest base;
     private final RecordBarrier barrier;
+    private final ObjectAudit.Result audit;
     private final ManifestId id;
     private final long deadlineNanos;
     private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
     private final Map<Integer, String> absences = new ConcurrentHashMap<>();
+    private final Set<PartitionId> damaged = new HashSet<>();
+    private final List<String> damage = new ArrayList<>();
+    private final List<Loss> losses = new ArrayList<>();
 
-    ManifestRound(BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier) {
+    ManifestRound(
+            BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier, ObjectAudit.Result audit) {
+        this.audit = audit;
         this.node = node;
         this.cluster = cluster;
         this.base = base;
@@ -97,6 +110,7 @@ final class ManifestRound {
         BackupPartitionsRequest request = new BackupPartitionsRequest()
                 .setManifest(base.id().toString())
                 .setFlush(id.nonce())
+                .setDamaged(audit.state().damagedNames())
                 .setLocation(node.store().location());
         return cluster.peers()
                 .send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, REQUEST_TIMEOUT)
@@ -135,6 +149,7 @@ final class ManifestRound {
                     long evictableEnd = BackupState.dropsEvictedRecords(topic) ? 0 : evictableEnd(before, index);
                     listings.put(partition, new Manifest.Listing(index, evictableEnd));
                 }
+                noteDamage(topic, partition, offer);
                 if (offer == null ? barrier.waitsFor(partition) : !barrier.isPassedBy(partition, offer, index)) {
                     behind.add("partition " + topic.name() + "-" + info.index() + " is behind: " + cause(info, offer));
                 }
@@ -147,13 +162,39 @@ final class ManifestRound {
                 writeSections(image, behind.isEmpty()),
                 listings);
         node.bucket().write(manifest);
-        return new Result(
-                manifest,
-                behind.stream()
-                        .sorted()
-                        .findFirst()
-                        .map(first -> first + (behind.size() > 1 ? " (and " + (behind.size() - 1) + " more)" : ""))
-                        .orElse(""));
+        String problem = Stream.of(summary(damage), summary(behind), Optional.ofNullable(audit.failure()))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("; "));
+        return new Result(manifest, problem, new AuditState(audit.state().cursor(), damaged), losses);
+    }
+
+    private static Optional<String> summary(List<String> all) {
+        return all.stream()
+                .sorted()
+                .findFirst()
+                .map(first -> first + (all.size() > 1 ? " (and " + (all.size() - 1) + " more)" : ""));
+    }
+
+    private void noteDamage(TopicInfo topic, PartitionId partition, @Nullable UploadedPartition offer) {
+        if (offer != null) {
+            offer.losses().forEach(message -> losses.add(new Loss("the backup", topic.name(), message)));
+        }
+        if (!audit.state().damaged().contains(partition)) {
+            return;
+        }
+        String name = "partition " + topic.name() + "-" + partition.index();
+        if (offer != null && offer.intact()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The bucket had lost objects of {0}, and its backup is complete again. Earlier manifests may lack them.",
+                    name);
+        } else {
+            damaged.add(partition);
+            damage.add(name + " is damaged: "
+                    + Objects.requireNonNullElse(
+                            offer == null ? null : offer.damage(),
+                            "an object is missing, and its leader has not replaced it yet"));
+        }
     }
 
     /** The end of the records that both indexes list. The epochs differ if the index was truncated and extended again. */
@@ -185,8 +226,21 @@ final class ManifestRound {
             if (content != null && (stored == null || !stored.hasContent(content))) {
                 sections.put(
                         section.name(), node.bucket().writeSection(section.name(), content, id.number(), node.nonce()));
+            } else if (stored != null && !node.bucket().hasSection(section.name(), stored)) {
+                repairSection(section.name(), stored, content);
             }
         }
         return sections;
+    }
+
+    /** The same key also repairs the earlier manifests. */
+    private void repairSection(String name, ObjectId stored, byte @Nullable [] content) throws IOException {
+        String problem = "the object " + node.bucket().keys().section(name, stored) + " is missing or damaged";
+        if (content == null) {
+            damage.add(problem + ", and is replaced once no partition is behind");
+        } else {
+            LOG.log(System.Logger.Level.WARNING, "Uploading a section again, because {0}", problem);
+            node.bucket().writeSection(name, content, stored.generation(), stored.nonce());
+        }
     }
 }

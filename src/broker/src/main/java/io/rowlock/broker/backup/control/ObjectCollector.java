@@ -1,5 +1,7 @@
 package io.rowlock.broker.backup.control;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.ExtentTree;
@@ -43,6 +45,10 @@ final class ObjectCollector {
         this.node = node;
         this.outage = new OutageLogger(node.clock(), LOG, "Deleting expired objects from the bucket");
         this.dueAtNanos = node.clock().monotonicNanos();
+    }
+
+    void report(AlertSink alerts) {
+        alerts.report(AlertKind.BUCKET_FAILING, outage);
     }
 
     void startIfDue(ManifestId published) {

@@ -1,23 +1,26 @@
 package io.rowlock.broker.backup.download;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.backup.state.RunningUploads;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestId;
-import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.remote.RemoteRead;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.ReadResult;
 import io.rowlock.log.TimestampOffset;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.ports.Scheduler;
@@ -29,31 +32,31 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RemoteLogs} of a node that has a bucket. It decides from the manifest in memory. Thread-safe. */
 public final class BucketLogs implements RemoteLogs {
+
+    private static final System.Logger LOG = System.getLogger(BucketLogs.class.getName());
 
     /** A search holds back the later responses on its connection. */
     private static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(5);
 
     private final BucketContext node;
     private final ManifestCache manifests;
-    private final Predicate<PartitionId> isRewriting;
+    private final RunningUploads uploads;
     private final EvictedReads reads;
     private final Map<Partition, LeaderCatchUp> catchUps = new ConcurrentHashMap<>();
 
-    /** @param isRewriting whether this node is uploading the partition's whole log again */
     public BucketLogs(
             BucketContext node,
             ManifestCache manifests,
-            Predicate<PartitionId> isRewriting,
+            RunningUploads uploads,
             LogEnvironment environment,
             Path dataDirectory) {
         this.node = node;
         this.manifests = manifests;
-        this.isRewriting = isRewriting;
+        this.uploads = uploads;
         this.reads = new EvictedReads(
                 node,
                 new BlockCache(environment, dataDirectory, node.config().sizes().cache()));
@@ -61,6 +64,11 @@ public final class BucketLogs implements RemoteLogs {
 
     public void start() {
         reads.start();
+    }
+
+    public void report(AlertSink alerts) {
+        reads.report(alerts);
+        catchUps.values().forEach(each -> each.report(alerts));
     }
 
     private PartitionIndex index(Partition partition) {
@@ -83,13 +91,15 @@ public final class BucketLogs implements RemoteLogs {
                 DeletedRecords.in(node.image(), partition.key().id()));
         // Tiering may have been turned off and on since an outdated manifest.
         boolean agrees = current != null && comparison.logExtendsBucket();
+        long listedEnd = agrees ? listing.evictableEnd() : 0;
+        long evictableEnd = node.continuesWithoutUploads(partition.settings().remote()) ? Long.MAX_VALUE : listedEnd;
         return new RemoteRange(
                 start,
                 index.epochs().epochOf(start),
                 true,
                 index.lastChunk() == null ? -1 : index.recordsEnd(),
                 index.epochs().latest(),
-                agrees ? listing.evictableEnd() : 0,
+                uploads.isRepairing(partition.key().id()) ? 0 : evictableEnd,
                 agrees ? index.start() : 0);
     }
 
@@ -112,14 +122,41 @@ public final class BucketLogs implements RemoteLogs {
         if (offset < range.start()) {
             return new RemoteRead.OutOfRange();
         }
+        long end = new LogComparison(index, log).explainedEnd();
         if (offset >= index.recordsEnd()) {
             // A later manifest may have records in the gap at this index's end.
-            return current && offset < index.end() ? new RemoteRead.OutOfRange() : new RemoteRead.Unavailable();
+            return current && end == log.startOffset()
+                    ? readAfterGap(partition, log, maxBytes, atLeastOneBatch, committed)
+                    : new RemoteRead.Unavailable();
         }
-        long end = new LogComparison(index, log).explainedEnd();
         return offset < end && index.lastChunk() != null
                 ? reads.read(partition.key().id(), index, offset, end, maxBytes, atLeastOneBatch, committed)
                 : new RemoteRead.Unavailable();
+    }
+
+    /** OFFSET_OUT_OF_RANGE would make a consumer skip the local records too, or read the whole partition again. */
+    private static RemoteRead readAfterGap(
+            Partition partition, LogSnapshot log, int maxBytes, boolean atLeastOneBatch, boolean committed) {
+        PartitionView view = partition.view();
+        try {
+            ReadResult result = committed
+                    ? log.readCommitted(
+                            log.startOffset(),
+                            Math.min(view.lastStableOffset(), log.endOffset()),
+                            maxBytes,
+                            atLeastOneBatch)
+                    : log.read(
+                            log.startOffset(),
+                            Math.min(view.highWatermark(), log.endOffset()),
+                            maxBytes,
+                            atLeastOneBatch);
+            return result instanceof ReadResult.FetchSlice slice
+                    ? new RemoteRead.Found(slice)
+                    : new RemoteRead.Unavailable();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.ERROR, "Cannot read partition " + partition, e);
+            return new RemoteRead.Unavailable();
+        }
     }
 
     @Override
@@ -169,7 +206,12 @@ public final class BucketLogs implements RemoteLogs {
                 || partition.settings().remote().copyDisabled()) {
             return Long.MAX_VALUE;
         }
-        return isRewriting.test(partition.key().id()) ? 0 : index(partition).end();
+        if (uploads.isRewriting(partition.key().id())) {
+            return 0;
+        }
+        return node.continuesWithoutUploads(partition.settings().remote())
+                ? Long.MAX_VALUE
+                : index(partition).end();
     }
 
     @Override

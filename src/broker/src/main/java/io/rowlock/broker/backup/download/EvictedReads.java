@@ -1,6 +1,8 @@
 package io.rowlock.broker.backup.download;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkFooter;
 import io.rowlock.broker.backup.format.Extent;
@@ -37,11 +39,15 @@ final class EvictedReads {
 
     private static final int FOOTERS_MAX = 256;
 
+    /** Only a read shows that reads work again, and none may follow. */
+    private static final Duration FAILURE_REPORTED_FOR = Duration.ofMinutes(1);
+
     private record Position(PartitionId partition, long offset) {}
 
     private final BucketContext node;
     private final BlockCache cache;
     private final OutageLogger outage;
+    private volatile long failedAtNanos;
 
     // Guarded by this object's lock.
     private final Map<PartitionId, Map<Long, CompletionStage<Void>>> downloads = new HashMap<>();
@@ -73,6 +79,12 @@ final class EvictedReads {
                 })
                 .thenCompose(done -> node.pause(UPKEEP_INTERVAL))
                 .thenRun(this::start);
+    }
+
+    void report(AlertSink alerts) {
+        if (node.clock().monotonicNanos() - failedAtNanos < FAILURE_REPORTED_FOR.toNanos()) {
+            alerts.report(AlertKind.BUCKET_FAILING, outage);
+        }
     }
 
     /** @param offset one that the index has */
@@ -133,6 +145,7 @@ final class EvictedReads {
                 .exceptionallyCompose(failure -> {
                     synchronized (this) {
                         outage.failed(failure);
+                        failedAtNanos = node.clock().monotonicNanos();
                     }
                     return node.pause(FAILURE_DELAY).thenApply(over -> false);
                 })

@@ -2,6 +2,8 @@ package io.rowlock.broker.backup.download;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkFooter;
 import io.rowlock.broker.backup.format.Extent;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -74,6 +77,19 @@ final class LeaderCatchUp {
 
     boolean isComplete() {
         return complete;
+    }
+
+    /** Any thread. */
+    void report(AlertSink alerts) {
+        if (!complete) {
+            alerts.report(
+                    AlertKind.PARTITION_DOWNLOADING,
+                    partition.key().topic(),
+                    Objects.requireNonNullElse(
+                            outage.current(),
+                            "Partition " + partition
+                                    + " has no leader until this node has its records from the bucket."));
+        }
     }
 
     /** Completes when the replica leads, or was not elected after all. */
@@ -133,15 +149,22 @@ final class LeaderCatchUp {
         }
         long from = firstNeeded(listing);
         if (log.endOffset() < from || !comparison.bucketExtendsLog()) {
-            return partition
-                    .followerLog()
-                    .truncateFullyAndStartAt(leaderEpoch, from)
+            return node.run(node.config().pools().downloads(), () -> evictedProducers(index, from))
+                    .thenCompose(producers ->
+                            partition.followerLog().truncateFullyAndStartAt(leaderEpoch, from, producers.orElse(null)))
                     .thenApply(result -> Outcome.CONTINUE);
         }
         return node.run(node.config().pools().downloads(), () -> download(index, log.endOffset()))
                 .thenCompose(batches -> batches.isReadable()
                         ? append(batches, index).thenApply(result -> Outcome.CONTINUE)
                         : endTransactions(index, log));
+    }
+
+    /** Without them, the leader would append the retry of a batch below {@code from} again. */
+    private Optional<byte[]> evictedProducers(PartitionIndex index, long from) throws IOException {
+        Extent last = index.lastChunk();
+        return Optional.ofNullable(
+                last == null || from <= index.start() ? null : node.bucket().readProducers(id, last));
     }
 
     /** A tiered partition needs only its tail, which has the last leader epoch and the unfinished transactions. */

@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the objects of one cluster, and verifies every byte that it returns. Thread-safe. Every call blocks, and throws
@@ -22,6 +23,8 @@ public final class Bucket {
 
     /** The limit for a manifest or a section. */
     public static final int OBJECT_BYTES_MAX = 1 << 30;
+
+    private static final int VERIFIED_SECTION_BYTES_MAX = 1 << 20;
 
     /** Receives the keys of a listing. */
     public interface KeyVisitor {
@@ -119,6 +122,17 @@ public final class Bucket {
         return object;
     }
 
+    /** Whether the section is there with its size. Of a large one, it reads only the last byte. */
+    public boolean hasSection(String name, ObjectId object) throws IOException {
+        try {
+            return object.size() <= VERIFIED_SECTION_BYTES_MAX
+                    ? readSection(name, object).length == object.size()
+                    : get(keys.section(name, object), object.size() - 1, 2).length == 1;
+        } catch (DamagedObjectException e) {
+            return false;
+        }
+    }
+
     private static ObjectId idOf(byte[] content, long generation, long nonce) {
         return new ObjectId(generation, nonce, content.length, content.length, Encoding.crc(content));
     }
@@ -145,6 +159,15 @@ public final class Bucket {
 
     public ChunkFooter readFooter(PartitionId partition, Extent chunk) throws IOException {
         return Encoding.decode(readChecked(keys.extent(partition, chunk), chunk.object()), ChunkFooter::read);
+    }
+
+    /** The producer snapshot that follows a tiered chunk's footer. Null if there is none, as in chunks of release 18d862f0. */
+    public byte @Nullable [] readProducers(PartitionId partition, Extent chunk) throws IOException {
+        byte[] rest = Encoding.decode(readChecked(keys.extent(partition, chunk), chunk.object()), in -> {
+            ChunkFooter.read(in);
+            return in.readAllBytes();
+        });
+        return rest.length == 0 ? null : rest;
     }
 
     /** Returns the block's batches below the chunk's end. */

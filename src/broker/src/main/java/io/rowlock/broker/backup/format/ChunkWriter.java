@@ -35,6 +35,8 @@ public final class ChunkWriter {
     private LeaderEpochs epochs;
     private long end;
     private int size;
+    private boolean compacted;
+    private byte[] producers = new byte[0];
 
     /** @param before the index that the chunk continues */
     public ChunkWriter(PartitionIndex before, long nowMillis) {
@@ -50,6 +52,16 @@ public final class ChunkWriter {
 
     public int size() {
         return size;
+    }
+
+    /** Whether compaction has removed a record from the batches, or before one of them. */
+    public boolean isCompacted() {
+        return compacted;
+    }
+
+    /** See {@link Bucket#readProducers}. */
+    public void setProducers(byte[] snapshot) {
+        producers = snapshot;
     }
 
     public int blockCount() {
@@ -89,6 +101,7 @@ public final class ChunkWriter {
         } else if (batch.isTransactional()) {
             unfinished.add(batch.producerId());
         }
+        compacted |= batch.baseOffset() > end || batch.count() <= batch.lastOffsetDelta();
         end = batch.nextOffset();
     }
 
@@ -110,7 +123,10 @@ public final class ChunkWriter {
     /** Uploads the chunk, and returns the index with it. There must be a block. */
     public PartitionIndex upload(Bucket bucket, PartitionId partition, long generation, long nonce) throws IOException {
         byte[] footer = Encoding.encode(
-                new ChunkFooter(blocks, List.copyOf(aborted), List.copyOf(unfinished)), ChunkFooter::write);
+                new ChunkFooter(blocks, List.copyOf(aborted), List.copyOf(unfinished)), (fields, out) -> {
+                    fields.write(out);
+                    out.write(producers);
+                });
         long maxTimestamp =
                 blocks.stream().mapToLong(ChunkFooter.Block::maxTimestamp).max().orElseThrow();
         Extent chunk = new Extent(

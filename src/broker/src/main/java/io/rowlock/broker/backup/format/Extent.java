@@ -19,7 +19,7 @@ public record Extent(int level, long start, long end, long bytes, long maxTimest
         return level == 0;
     }
 
-    Extent endingAt(long offset) {
+    public Extent endingAt(long offset) {
         return new Extent(level, start, offset, bytes, maxTimestamp, objects, object);
     }
 

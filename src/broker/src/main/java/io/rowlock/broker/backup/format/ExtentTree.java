@@ -106,6 +106,36 @@ public final class ExtentTree {
         return index;
     }
 
+    /** Replaces extents of any level with chunks in their range, or with nothing. It reads none of the replaced objects. */
+    public PartitionIndex replace(PartitionIndex index, Map<Extent, List<Extent>> replacements) throws IOException {
+        List<Extent> extents = replaced(index.extents(), replacements);
+        if (extents.isEmpty()) {
+            return dropBefore(index.withExtents(extents), index.end());
+        }
+        while (!extents.get(0).isChunk()) {
+            extents.addAll(0, children(extents.remove(0)));
+        }
+        while (!extents.get(extents.size() - 1).isChunk()) {
+            extents.addAll(children(extents.remove(extents.size() - 1)));
+        }
+        return index.withExtents(extents);
+    }
+
+    private List<Extent> replaced(List<Extent> extents, Map<Extent, List<Extent>> replacements) throws IOException {
+        List<Extent> result = new ArrayList<>();
+        for (Extent extent : extents) {
+            boolean leadsToOne = !extent.isChunk()
+                    && !replacements.containsKey(extent)
+                    && replacements.keySet().stream()
+                            .anyMatch(each -> extent.start() <= each.start() && each.start() < extent.end());
+            result.addAll(
+                    leadsToOne
+                            ? replaced(children(extent), replacements)
+                            : replacements.getOrDefault(extent, List.of(extent)));
+        }
+        return result;
+    }
+
     /** Raises the log start offset, and drops the extents below it. */
     public PartitionIndex dropBefore(PartitionIndex index, long offset) throws IOException {
         if (offset <= index.start()) {

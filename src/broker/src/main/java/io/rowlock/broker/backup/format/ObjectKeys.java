@@ -55,11 +55,13 @@ public record ObjectKeys(String clusterId) {
         return partitions() + id.topicId() + "-" + id.index() + "/";
     }
 
+    /** The keys of the extents from this offset on sort after it. */
+    String from(PartitionId id, long offset) {
+        return partition(id) + String.format(Locale.ROOT, "%019d-", offset);
+    }
+
     public String extent(PartitionId id, Extent extent) {
-        return partition(id)
-                + String.format(Locale.ROOT, "%019d-", extent.start())
-                + extent.object().suffix()
-                + (extent.isChunk() ? ".chunk" : ".page");
+        return from(id, extent.start()) + extent.object().suffix() + (extent.isChunk() ? ".chunk" : ".page");
     }
 
     /** Null for a key that Rowlock has not written. */

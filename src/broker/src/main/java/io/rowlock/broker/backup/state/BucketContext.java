@@ -2,7 +2,9 @@ package io.rowlock.broker.backup.state;
 
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.spi.BackupConfig;
+import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
@@ -27,6 +29,7 @@ public final class BucketContext {
     private final Clock clock;
     private final Scheduler scheduler;
     private final RandomSource random;
+    private final long startedAtMillis;
     private volatile boolean stopped;
 
     public BucketContext(
@@ -41,6 +44,7 @@ public final class BucketContext {
         this.clock = clock;
         this.scheduler = scheduler;
         this.random = random;
+        this.startedAtMillis = clock.wallMillis();
     }
 
     public BackupConfig config() {
@@ -65,6 +69,23 @@ public final class BucketContext {
 
     public Scheduler scheduler() {
         return scheduler;
+    }
+
+    /** The time since then, or since this node's start if that is shorter. A cluster that was stopped has had no outage. */
+    public Duration runningSince(long wallMillis) {
+        return Duration.ofMillis(clock.wallMillis() - Math.max(startedAtMillis, wallMillis));
+    }
+
+    /** Whether the topic's policy lets it run ahead of its uploads now, because manifests have failed for two intervals. */
+    public boolean continuesWithoutUploads(RemoteConfig topic) {
+        if (!topic.continuesInOutage()) {
+            return false;
+        }
+        BackupState state = BackupState.in(image());
+        return !state.problem().isEmpty()
+                && runningSince(state.manifest().startedAtMillis())
+                                .compareTo(config.interval().multipliedBy(2))
+                        > 0;
     }
 
     public long nonce() {

@@ -1,5 +1,7 @@
 package io.rowlock.broker.backup.state;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
@@ -82,6 +84,10 @@ public final class ManifestCache {
     /** Says why there is no current manifest. */
     public String absence() {
         return "it has not read the last manifest yet" + problem;
+    }
+
+    public void report(AlertSink alerts) {
+        alerts.report(AlertKind.BUCKET_FAILING, outage);
     }
 
     private static @Nullable ManifestId published(MetadataImage image) {

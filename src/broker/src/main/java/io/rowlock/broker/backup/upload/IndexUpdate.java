@@ -1,8 +1,10 @@
 package io.rowlock.broker.backup.upload;
 
+import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkWriter;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.ExtentTree;
+import io.rowlock.broker.backup.format.KeyRange;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.backup.state.BucketContext;
@@ -18,12 +20,16 @@ import io.rowlock.log.ReadResult;
 import io.rowlock.log.retention.RetentionConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One step that brings a partition's index closer to the leader's log. It blocks on the disk and on the bucket. */
 final class IndexUpdate {
-
-    private static final System.Logger LOG = System.getLogger(IndexUpdate.class.getName());
 
     /** Bounds the footer if segments are small, because a block has batches of one segment. */
     private static final int BLOCKS_MAX = 1_024;
@@ -35,9 +41,14 @@ final class IndexUpdate {
     private final PartitionId id;
     private final ExtentTree tree;
     private final long generation;
+    private final byte[] producers;
+
+    /** Describes the records that this step has given up. */
+    final List<String> losses = new ArrayList<>();
 
     /** @param view a leader's */
-    IndexUpdate(BucketContext node, Partition partition, PartitionView view, long generation) {
+    IndexUpdate(BucketContext node, Partition partition, PartitionView view, long generation, byte[] producers) {
+        this.producers = producers;
         this.node = node;
         this.partition = partition;
         this.view = view;
@@ -75,10 +86,8 @@ final class IndexUpdate {
         if (index.end() >= log.startOffset()) {
             return index;
         }
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "The bucket lacks offsets " + index.end() + " to " + (log.startOffset() - 1) + " of partition "
-                        + partition + ", which the leader no longer has");
+        losses.add("The offsets " + index.end() + " to " + (log.startOffset() - 1) + " of partition " + partition
+                + " left the disks before the bucket had them. Consumers skip them.");
         return index.lastChunk() == null
                 ? PartitionIndex.startingAt(log.startOffset(), true)
                 : index.endingAt(log.startOffset());
@@ -94,10 +103,10 @@ final class IndexUpdate {
                     + index.epochs().latest() + " that the leader of epoch " + view.leaderEpoch() + " lacks");
         }
         long end = comparison.commonEnd();
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "Truncating the backup of partition " + partition + " from offset " + index.end() + " to " + end
-                        + ", because the leader has lost those records. Earlier manifests still list them.");
+        if (end < index.recordsEnd()) {
+            losses.add("The leader of partition " + partition + " has lost the offsets " + end + " to "
+                    + (index.recordsEnd() - 1) + ". Manifest " + (generation - 1) + " lists them until it expires.");
+        }
         return tree.truncate(index, end);
     }
 
@@ -119,22 +128,103 @@ final class IndexUpdate {
         return index;
     }
 
-    /** Uploads one chunk of the records below the last stable offset, if there are any. */
-    PartitionIndex extend(PartitionIndex index) throws IOException {
-        BackupConfig.Sizes sizes = node.config().sizes();
-        ChunkWriter chunk = new ChunkWriter(index, node.clock().wallMillis());
-        boolean more = true;
-        while (more && chunk.size() <= sizes.chunk() - sizes.block() && chunk.blockCount() < BLOCKS_MAX) {
-            more = chunk.end() < view.lastStableOffset() && addBlock(chunk, sizes.block());
-        }
+    /**
+     * Uploads one chunk of the records below the last stable offset, if there are any.
+     *
+     * <p>A value is uploaded, compaction stops waiting for uploads, and the value's tombstone expires. The following records then show that
+     * they were compacted. With them, the index would bring the value back, so only a rewrite may replace it.
+     */
+    UploadProgress extend(UploadProgress progress) throws IOException {
+        PartitionIndex index = progress.index();
+        ChunkWriter chunk = read(index, view.lastStableOffset());
+        return chunk.isCompacted() && isCompacted(index) && !progress.fromThisLog()
+                ? progress.outdated(view.lastStableOffset())
+                : progress.with(upload(chunk, index));
+    }
+
+    boolean isCompacted(PartitionIndex index) {
+        return partition.settings().compaction() != null && !index.tiered();
+    }
+
+    private PartitionIndex upload(ChunkWriter chunk, PartitionIndex index) throws IOException {
         return chunk.blockCount() == 0
                 ? index
                 : tree.fold(chunk.upload(node.bucket(), id, generation, node.nonce()), generation, node::nonce);
     }
 
-    private boolean addBlock(ChunkWriter chunk, int maxBytes) throws IOException {
-        if (!(log.readCommitted(chunk.end(), view.lastStableOffset(), maxBytes, true)
-                instanceof ReadResult.FetchSlice slice)) {
+    /** Returns the objects of the index that the bucket lacks, in offset order. */
+    List<Extent> findMissing(PartitionIndex index) throws IOException {
+        Bucket bucket = node.bucket();
+        Set<Extent> missing = new LinkedHashSet<>();
+        String after = "";
+        do {
+            KeyRange range = new KeyRange(bucket, bucket.keys().partition(id), after, Map.of());
+            missing.addAll(range.missing(id, index.extents()));
+            after = range.next();
+        } while (!after.isEmpty());
+        return List.copyOf(missing);
+    }
+
+    /** Whether the log has records for a missing object, or they are deleted. Only a chunk can be divided at the local start. */
+    static boolean canRepair(Extent missing, PartitionIndex index, LogSnapshot log) {
+        return !index.tiered() || (missing.isChunk() ? missing.end() - 1 : missing.start()) >= log.startOffset();
+    }
+
+    /** Uploads the records of the first missing object that the log has. A compacted log may lack their tombstones, and needs a rewrite. */
+    UploadProgress repair(UploadProgress progress) throws IOException {
+        PartitionIndex index = progress.index();
+        if (isCompacted(index)) {
+            return progress.outdated(view.lastStableOffset());
+        }
+        Map<Extent, List<Extent>> replacements = new HashMap<>();
+        List<Extent> remaining = new ArrayList<>();
+        boolean uploaded = false;
+        for (Extent missing : progress.missing()) {
+            if (uploaded || !canRepair(missing, index, log)) {
+                remaining.add(missing);
+                continue;
+            }
+            long from = Math.max(missing.start(), log.startOffset());
+            List<Extent> chunks = uploadRange(from, missing.end());
+            uploaded = !chunks.isEmpty();
+            if (index.tiered() && from > Math.max(missing.start(), index.start())) {
+                chunks.add(0, missing.endingAt(from));
+                remaining.add(chunks.get(0));
+            }
+            replacements.put(missing, chunks);
+        }
+        return progress.withMissing(remaining)
+                .with(tree.fold(tree.replace(index, replacements), generation, node::nonce));
+    }
+
+    private List<Extent> uploadRange(long from, long until) throws IOException {
+        PartitionIndex range = PartitionIndex.startingAt(from, false);
+        while (range.end() < until) {
+            ChunkWriter chunk = read(range, until);
+            if (chunk.blockCount() == 0) {
+                if (partition.view().leaderLog().startOffset() > range.end()) {
+                    throw new IOException("offset " + range.end() + " left the disk during the repair of its object");
+                }
+                break;
+            }
+            range = chunk.upload(node.bucket(), id, generation, node.nonce());
+        }
+        return new ArrayList<>(range.extents());
+    }
+
+    private ChunkWriter read(PartitionIndex index, long until) throws IOException {
+        BackupConfig.Sizes sizes = node.config().sizes();
+        ChunkWriter chunk = new ChunkWriter(index, node.clock().wallMillis());
+        chunk.setProducers(producers);
+        boolean more = true;
+        while (more && chunk.size() <= sizes.chunk() - sizes.block() && chunk.blockCount() < BLOCKS_MAX) {
+            more = chunk.end() < until && addBlock(chunk, until, sizes.block());
+        }
+        return chunk;
+    }
+
+    private boolean addBlock(ChunkWriter chunk, long until, int maxBytes) throws IOException {
+        if (!(log.readCommitted(chunk.end(), until, maxBytes, true) instanceof ReadResult.FetchSlice slice)) {
             return false;
         }
         byte[] bytes = new byte[slice.records().sizeInBytes()];
@@ -152,8 +242,7 @@ final class IndexUpdate {
     /** Whether compaction has made a new upload of the whole log worthwhile. That also merges small chunks. */
     boolean shouldRewrite(PartitionIndex index) {
         long local = log.sizeInBytes();
-        return partition.settings().compaction() != null
-                && !index.tiered()
+        return isCompacted(index)
                 && (index.bytes() > 2 * local
                         || index.objects()
                                 > 64 + 16 * local / node.config().sizes().chunk());
@@ -161,6 +250,7 @@ final class IndexUpdate {
 
     /** Continues a new upload of the whole log, or begins one. */
     PartitionIndex rewrite(@Nullable PartitionIndex sofar) throws IOException {
-        return extend(tree.dropBefore(sofar == null ? PartitionIndex.EMPTY : sofar, log.startOffset()));
+        PartitionIndex index = tree.dropBefore(sofar == null ? PartitionIndex.EMPTY : sofar, log.startOffset());
+        return upload(read(index, view.lastStableOffset()), index);
     }
 }

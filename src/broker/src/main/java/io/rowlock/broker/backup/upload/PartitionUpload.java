@@ -1,5 +1,6 @@
 package io.rowlock.broker.backup.upload;
 
+import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.ObjectId;
 import io.rowlock.broker.backup.format.PartitionIndex;
@@ -7,14 +8,20 @@ import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +38,14 @@ final class PartitionUpload {
     /** A flush waits this long for open transactions, so that it usually needs one chunk. */
     private static final Duration TRANSACTION_WAIT = Duration.ofMillis(500);
 
-    /** @param rewrite null unless the whole log is being uploaded again */
-    private record Progress(PartitionIndex index, @Nullable PartitionIndex rewrite) {}
+    /** A chunk has the producers of this period. No client retries a batch for as long while its leader is up. */
+    private static final Duration RETRY_PERIOD = Duration.ofHours(1);
+
+    /** Between two checks of a partition that stays damaged, it pauses this many times as long as the last one took. */
+    private static final int CHECK_PAUSE_FACTOR = 20;
+
+    /** Eviction needs two manifests that list the repaired objects, and the next one may not have them yet. */
+    private static final int MANIFESTS_AFTER_REPAIR = 3;
 
     private final BucketContext node;
     private final ManifestCache manifests;
@@ -44,7 +57,7 @@ final class PartitionUpload {
     private PartitionIndex listed = PartitionIndex.EMPTY;
     private boolean evictable;
     private PartitionIndex offered = PartitionIndex.EMPTY;
-    private Progress progress = new Progress(PartitionIndex.EMPTY, null);
+    private UploadProgress progress = UploadProgress.of(PartitionIndex.EMPTY, true);
     private long oldestUnlisted = NO_GENERATION;
     private long oldestSinceOffer = NO_GENERATION;
     private long oldestOfRewrite = NO_GENERATION;
@@ -53,6 +66,12 @@ final class PartitionUpload {
     private long target = -1;
     private long goal = -1;
     private boolean trimDue;
+    private boolean damaged;
+    private boolean checkDue;
+    private long nextCheckNanos;
+    private long evictsFromManifest;
+    private final Set<String> losses = new LinkedHashSet<>();
+    private List<String> offeredLosses = List.of();
     private boolean running;
     private @Nullable String problem;
 
@@ -61,6 +80,10 @@ final class PartitionUpload {
         this.manifests = manifests;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
+    }
+
+    PartitionId id() {
+        return partition.key().id();
     }
 
     boolean isFor(Partition replica, int epoch) {
@@ -72,6 +95,11 @@ final class PartitionUpload {
         return oldestOfRewrite != NO_GENERATION;
     }
 
+    /** Whether the local records are needed for objects that the bucket has lost. */
+    synchronized boolean isRepairing() {
+        return manifest.number() < evictsFromManifest;
+    }
+
     /** Continues from a newer manifest. The unlisted uploads stay only if that manifest has what this leader built them on. */
     private void follow(Manifest published) {
         if (published.id().equals(manifest)) {
@@ -80,16 +108,21 @@ final class PartitionUpload {
         Manifest.Listing listing = published.listing(partition.key().id());
         PartitionIndex now = listing.index();
         evictable = listing.evictableEnd() > 0;
+        if (now.equals(offered)) {
+            offeredLosses.forEach(losses::remove);
+        }
         long oldest = now.equals(offered) ? oldestSinceOffer : oldestUnlisted;
         long oldestAllowed = published.id().number() + 1 - ObjectId.GENERATIONS_MAX;
         if ((!now.equals(offered) && !now.equals(listed)) || oldest < oldestAllowed || ignoresEvictions(progress)) {
-            progress = new Progress(now, null);
+            progress = UploadProgress.of(now, false);
+            losses.clear();
+            checkDue = damaged;
             offered = now;
             oldest = NO_GENERATION;
             oldestSinceOffer = NO_GENERATION;
             oldestOfRewrite = NO_GENERATION;
         } else if (oldestOfRewrite < oldestAllowed) {
-            progress = new Progress(progress.index(), null);
+            progress = progress.withRewrite(null);
             oldestOfRewrite = NO_GENERATION;
         }
         oldestUnlisted = oldest;
@@ -98,13 +131,15 @@ final class PartitionUpload {
     }
 
     /** Whether tiering was turned off for this progress, and the manifest has allowed evictions again since. */
-    private boolean ignoresEvictions(Progress candidate) {
+    private boolean ignoresEvictions(UploadProgress candidate) {
         return evictable && !candidate.index().tiered();
     }
 
     /** Returns the index for the manifest after {@code published}, and uploads what the flush needs. */
-    synchronized UploadedPartition offer(Manifest published, long requestedFlush, PartitionView view) {
+    synchronized UploadedPartition offer(
+            Manifest published, long requestedFlush, boolean lacksObject, PartitionView view) {
         follow(published);
+        noteDamage(lacksObject, requestedFlush != flush);
         if (requestedFlush != flush) {
             flush = requestedFlush;
             flushedAtNanos = node.clock().monotonicNanos();
@@ -123,28 +158,90 @@ final class PartitionUpload {
         }
         startIfDue();
         offered = progress.index();
+        offeredLosses = List.copyOf(losses);
         oldestSinceOffer = NO_GENERATION;
         return new UploadedPartition()
                 .setTopicId(partition.key().topicId())
                 .setIndex(partition.key().index())
                 .setLeaderEpoch(leaderEpoch)
                 .setTarget(new LogComparison(offered, view.leaderLog()).logExtendsBucket() ? target : -1)
-                .setSettled(problem != null || (!trimDue && target >= 0 && offered.end() >= target))
+                .setSettled(problem != null
+                        || (!trimDue
+                                && !checkDue
+                                && !needsRepair(progress, view)
+                                && target >= 0
+                                && offered.end() >= target))
                 .setListing(offered.equals(listed) ? null : offered.encode())
-                .setProblem(problem);
+                .setIntact(damaged && !checkDue && progress.missing().isEmpty())
+                .setDamage(describeDamage(view))
+                .setLosses(offeredLosses)
+                .setProblem(
+                        problem == null && progress.isOutdated()
+                                ? "its whole compacted log is being uploaded again"
+                                : problem);
+    }
+
+    private void noteDamage(boolean lacksObject, boolean newFlush) {
+        if (lacksObject && !damaged) {
+            checkDue = true;
+            evictsFromManifest = manifest.number() + MANIFESTS_AFTER_REPAIR;
+        } else if (lacksObject && newFlush) {
+            checkDue |= node.clock().monotonicNanos() - nextCheckNanos >= 0;
+        }
+        damaged = lacksObject;
+    }
+
+    private @Nullable String describeDamage(PartitionView view) {
+        List<Extent> missing = progress.missing();
+        if (missing.isEmpty()) {
+            return null;
+        }
+        Extent first = missing.get(0);
+        return "the object " + node.bucket().keys().extent(partition.key().id(), first) + " with the offsets "
+                + first.start() + " to " + (first.end() - 1) + " is missing"
+                + (missing.size() > 1
+                        ? ", and " + (missing.size() - 1) + " more up to offset "
+                                + (missing.get(missing.size() - 1).end() - 1)
+                        : "")
+                + (IndexUpdate.canRepair(first, progress.index(), view.leaderLog())
+                        ? ". The leader uploads those records again, unless remote.log.copy.disable is set"
+                        : ". No node has those records: restore the object, or give them up with rowlock topic trim");
+    }
+
+    private boolean needsRepair(UploadProgress state, PartitionView view) {
+        return !partition.settings().remote().copyDisabled()
+                && state.missing().stream()
+                        .anyMatch(each -> IndexUpdate.canRepair(each, state.index(), view.leaderLog()));
     }
 
     /** Starts the next step, if there is one. */
     synchronized void startIfDue() {
         Manifest published = manifests.current();
         PartitionView view = partition.view();
+        RemoteConfig config = partition.settings().remote();
+        boolean compactsAhead = config.copyDisabled()
+                ? progress.fromThisLog() || progress.rewrite() != null
+                : progress.fromThisLog() && node.continuesWithoutUploads(config);
+        if (compactsAhead && progress.index().lastChunk() != null) {
+            progress = progress.interrupted();
+            oldestOfRewrite = NO_GENERATION;
+        }
         if (running || published == null || view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
             return;
         }
         follow(published);
-        if (trimDue || progress.rewrite() != null || needsChunk(progress.index(), view)) {
+        if (trimDue
+                || checkDue
+                || progress.isOutdated()
+                || progress.rewrite() != null
+                || needsRepair(progress, view)
+                || needsChunk(progress.index(), view)) {
             running = true;
-            node.run(node.config().pools().uploads(), this::step)
+            CompletionStage<byte[]> producers = config.tiered()
+                    ? partition.recentProducers(RETRY_PERIOD)
+                    : CompletableFuture.completedFuture(new byte[0]);
+            producers
+                    .thenCompose(snapshot -> node.run(node.config().pools().uploads(), () -> step(snapshot)))
                     .exceptionallyCompose(this::onFailure)
                     .thenAccept(this::onStepEnded);
         }
@@ -162,13 +259,15 @@ final class PartitionUpload {
     }
 
     /** Returns whether it has changed anything. */
-    private boolean step() throws IOException {
-        Progress before;
+    private boolean step(byte[] producers) throws IOException {
+        UploadProgress before;
         long generation;
         long forFlush;
         boolean mayEvict;
+        boolean checks;
         synchronized (this) {
             mayEvict = evictable;
+            checks = checkDue;
             before = progress;
             generation = manifest.number() + 1;
             forFlush = flush;
@@ -177,33 +276,75 @@ final class PartitionUpload {
         if (view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
             return false;
         }
-        IndexUpdate update = new IndexUpdate(node, partition, view, generation);
-        Progress next = advance(update, update.trim(before.index(), mayEvict), before, view, generation);
-        return accept(before, next, generation, forFlush);
+        IndexUpdate update = new IndexUpdate(node, partition, view, generation, producers);
+        boolean agrees = new LogComparison(before.index(), view.leaderLog()).logExtendsBucket();
+        if (checks && agrees) {
+            return check(update, before);
+        }
+        // These come first, because trimming may need a missing page.
+        boolean repairs = agrees && (before.isOutdated() || needsRepair(before, view));
+        UploadProgress next = repairs
+                ? repair(update, before, view, generation)
+                : advance(update, before.with(update.trim(before.index(), mayEvict)), view, generation);
+        synchronized (this) {
+            boolean accepted = accept(before, next, generation);
+            if (accepted) {
+                losses.addAll(update.losses);
+                trimDue &= repairs || forFlush != flush;
+            }
+            return !accepted || !next.equals(before);
+        }
     }
 
-    private Progress advance(
-            IndexUpdate update, PartitionIndex index, Progress before, PartitionView view, long generation)
-            throws IOException {
-        if (needsChunk(index, view)) {
-            return new Progress(update.extend(index), before.rewrite());
+    private boolean check(IndexUpdate update, UploadProgress before) throws IOException {
+        long began = node.clock().monotonicNanos();
+        List<Extent> missing = update.findMissing(before.index());
+        long ended = node.clock().monotonicNanos();
+        synchronized (this) {
+            checkDue = !accept(before, before.withMissing(missing), NO_GENERATION);
+            nextCheckNanos = ended + CHECK_PAUSE_FACTOR * (ended - began);
         }
-        if (partition.settings().remote().copyDisabled()
-                || (before.rewrite() == null && !update.shouldRewrite(index))) {
-            return new Progress(index, null);
+        return true;
+    }
+
+    private UploadProgress repair(IndexUpdate update, UploadProgress before, PartitionView view, long generation)
+            throws IOException {
+        if (before.isOutdated()) {
+            return rewrite(update, before, generation);
+        }
+        synchronized (this) {
+            evictsFromManifest = manifest.number() + MANIFESTS_AFTER_REPAIR;
+        }
+        UploadProgress repaired = update.repair(before);
+        return !repaired.isOutdated() && needsChunk(repaired.index(), view) ? update.extend(repaired) : repaired;
+    }
+
+    private UploadProgress advance(IndexUpdate update, UploadProgress trimmed, PartitionView view, long generation)
+            throws IOException {
+        if (needsChunk(trimmed.index(), view)) {
+            return update.extend(trimmed);
+        }
+        return trimmed.rewrite() != null || update.shouldRewrite(trimmed.index())
+                ? rewrite(update, trimmed, generation)
+                : trimmed;
+    }
+
+    private UploadProgress rewrite(IndexUpdate update, UploadProgress before, long generation) throws IOException {
+        if (partition.settings().remote().copyDisabled() || !update.isCompacted(before.index())) {
+            return before.interrupted();
         }
         synchronized (this) {
             oldestOfRewrite = Math.min(oldestOfRewrite, generation);
         }
         PartitionIndex rewrite = update.rewrite(before.rewrite());
         // It replaces all chunks at once. Replacing some could drop a tombstone, and keep the value before it.
-        return rewrite.end() >= index.end() && !index.tiered()
-                ? new Progress(rewrite, null)
-                : new Progress(index, index.tiered() ? null : rewrite);
+        return rewrite.end() >= Math.max(before.index().end(), before.outdatedUntil())
+                ? UploadProgress.of(rewrite, true)
+                : before.withRewrite(rewrite);
     }
 
     @SuppressWarnings("ReferenceEquality") // A manifest may have replaced the progress with an equal one.
-    private synchronized boolean accept(Progress before, Progress next, long generation, long forFlush) {
+    private synchronized boolean accept(UploadProgress before, UploadProgress next, long generation) {
         problem = null;
         long oldest = next.rewrite() == null ? Math.min(generation, oldestOfRewrite) : generation;
         boolean current = progress == before
@@ -211,7 +352,6 @@ final class PartitionUpload {
                 && oldest >= manifest.number() + 1 - ObjectId.GENERATIONS_MAX;
         if (current) {
             progress = next;
-            trimDue &= forFlush != flush;
         }
         if (current && !next.index().equals(before.index())) {
             oldestUnlisted = Math.min(oldestUnlisted, oldest);
@@ -220,13 +360,13 @@ final class PartitionUpload {
         if (progress.rewrite() == null) {
             oldestOfRewrite = NO_GENERATION;
         }
-        return !current || !next.equals(before);
+        return current;
     }
 
     private synchronized CompletionStage<Boolean> onFailure(Throwable failure) {
         LOG.log(System.Logger.Level.DEBUG, "Cannot upload partition " + partition, failure);
         problem = OutageLogger.reason(failure);
-        progress = new Progress(progress.index(), null);
+        progress = progress.withRewrite(null);
         oldestOfRewrite = NO_GENERATION;
         return node.pause(node.within(RETRY_DELAY)).thenApply(over -> true);
     }

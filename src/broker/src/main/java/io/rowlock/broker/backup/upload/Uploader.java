@@ -3,6 +3,8 @@ package io.rowlock.broker.backup.upload;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.backup.state.RunningUploads;
+import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
@@ -19,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 /** Runs the uploads of the partitions that this node leads. An idle partition causes no request. Thread-safe. */
-public final class Uploader {
+public final class Uploader implements RunningUploads {
 
     /** How often it looks for partitions that have a full chunk. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -69,14 +71,24 @@ public final class Uploader {
         if (published == null || !published.id().toString().equals(request.manifest())) {
             return new BackupPartitionsResponse().setProblem(manifests.absence());
         }
+        Set<PartitionId> damaged = AuditState.parse(request.damaged());
         List<UploadedPartition> offers = new ArrayList<>();
-        forEachLed(partitions, (upload, view) -> offers.add(upload.offer(published, request.flush(), view)));
+        forEachLed(
+                partitions,
+                (upload, view) ->
+                        offers.add(upload.offer(published, request.flush(), damaged.contains(upload.id()), view)));
         return new BackupPartitionsResponse().setPartitions(offers);
     }
 
-    /** Whether the partition's whole log is being uploaded again, during which it must not be compacted. */
+    @Override
     public boolean isRewriting(PartitionId id) {
         PartitionUpload upload = uploads.get(id);
         return upload != null && upload.isRewriting();
+    }
+
+    @Override
+    public boolean isRepairing(PartitionId id) {
+        PartitionUpload upload = uploads.get(id);
+        return upload != null && upload.isRepairing();
     }
 }

@@ -1,5 +1,7 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
@@ -11,6 +13,7 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
+import io.rowlock.protocol.message.DescribeLinksResponse.LinkProblem;
 import io.rowlock.protocol.message.LinkOffsetsRequest;
 import io.rowlock.protocol.message.LinkOffsetsResponse;
 import java.util.List;
@@ -152,6 +155,22 @@ public final class LinkCoordinator {
                 sink.value(BrokerMetrics.LINK_LAG_RECORDS, status.lagRecords(), name);
                 sink.value(BrokerMetrics.LINK_LAG_SECONDS, status.lagMs() / 1e3, name);
                 sink.value(BrokerMetrics.LINK_PROBLEMS, status.problems().size(), name);
+            }
+        });
+    }
+
+    public synchronized void report(AlertSink alerts) {
+        sessions.forEach((name, session) -> {
+            DescribedLink status = session.lastStatus();
+            if (status != null && !status.problems().isEmpty()) {
+                int count = status.problems().size();
+                LinkProblem first = status.problems().get(0);
+                alerts.report(
+                        AlertKind.LINK_PROBLEMS,
+                        "",
+                        "The link " + name + " has " + count
+                                + (count > 1 ? " problems. The first concerns " : " problem. It concerns ")
+                                + first.subject() + ": " + first.message());
             }
         });
     }

@@ -222,28 +222,28 @@ final class LinkSession {
         boolean failedOver = definition().mode() == LinkDefinition.Mode.FAILED_OVER;
         return Progress.read(node, LocalTopic.infos(topics)).thenCompose(progress -> {
             List<ConfigChange> changes = new ArrayList<>();
-            topics.forEach(topic ->
-                    next(topic, progress, failedOver).map(topic::changeTo).ifPresent(changes::add));
+            topics.forEach(topic -> next(topic, progress, failedOver).ifPresent(changes::add));
             describe(progress);
             return LocalTopic.commit(node, changes).thenApply(done -> describe(progress));
         });
     }
 
-    private static Optional<LinkedTopic> next(LocalTopic topic, Progress progress, boolean failedOver) {
+    private Optional<ConfigChange> next(LocalTopic topic, Progress progress, boolean failedOver) {
         LinkedTopic link = topic.link();
         if (topic.isCopying()) {
             // A boundary in a topic that is being copied means that a restore has lost its promotion.
             boolean hasBoundary = IntStream.range(0, topic.partitionCount())
                     .mapToObj(index -> progress.of(topic.id(index)))
                     .anyMatch(report -> report != null && report.copiedEnd() >= 0);
-            return failedOver || hasBoundary
-                    ? Optional.of(link.with(LinkedTopic.State.FAILING_OVER))
-                    : Optional.empty();
+            if (hasBoundary) {
+                return Optional.of(topic.changeTo(link.with(LinkedTopic.State.FAILING_OVER)));
+            }
+            return failedOver ? Optional.of(topic.failOver(node.clock().wallMillis())) : Optional.empty();
         }
         if (link.state().isFinal() || !progress.all(topic.info(), report -> report.boundary() >= 0)) {
             return Optional.empty();
         }
-        return Optional.of(new LinkedTopic(
+        return Optional.of(topic.changeTo(new LinkedTopic(
                 link.link(),
                 link.copyId(),
                 link.sourceTopicId(),
@@ -251,7 +251,7 @@ final class LinkSession {
                         ? LinkedTopic.State.PROMOTED
                         : LinkedTopic.State.FAILED_OVER,
                 progress.values(topic.info(), report -> report.copiedEnd()),
-                progress.values(topic.info(), report -> report.boundary())));
+                progress.values(topic.info(), report -> report.boundary()))));
     }
 
     /** See {@link Promotion}. */

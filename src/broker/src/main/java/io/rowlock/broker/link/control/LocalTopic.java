@@ -71,6 +71,10 @@ record LocalTopic(TopicInfo info, LinkedTopic link) {
         return change(next::addTo);
     }
 
+    ConfigChange failOver(long nowMillis) {
+        return change(configs -> link.addFailover(configs, nowMillis));
+    }
+
     /** Commits the changes, and completes when this node has applied them. Skips topics that were deleted. */
     static CompletionStage<Void> commit(LinkEnvironment node, List<ConfigChange> changes) {
         return changes.isEmpty()

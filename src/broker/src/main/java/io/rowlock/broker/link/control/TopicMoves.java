@@ -74,7 +74,7 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
                         node,
                         selected(session, request).stream()
                                 .filter(LocalTopic::isCopying)
-                                .map(topic -> topic.changeTo(topic.link().with(LinkedTopic.State.FAILING_OVER)))
+                                .map(topic -> topic.failOver(node.clock().wallMillis()))
                                 .toList()))
                 .thenCompose(done -> awaitBoundaries(session, request, List.of()));
     }

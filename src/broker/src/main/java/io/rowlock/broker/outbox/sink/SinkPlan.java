@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
@@ -39,12 +40,16 @@ final class SinkPlan {
 
     private final Map<Integer, Position> start;
     private final boolean isTable;
+    private final Sink.Mode mode;
+    private final List<Divergence> restores;
     private final int recordsMax;
     private int records;
     private long memory;
 
     /** @throws IllegalStateException if the sink cannot read this topic now */
-    SinkPlan(Sink sink, TopicInfo topic, int recordsMax) {
+    SinkPlan(Sink sink, TopicInfo topic, List<Divergence> restores, int recordsMax) {
+        this.mode = sink.mode();
+        this.restores = restores;
         this.recordsMax = recordsMax;
         if (LinkedTopic.isLinked(topic.configs())) {
             throw new IllegalStateException("A link copies topic " + topic.name() + ": promote it first");
@@ -72,7 +77,7 @@ final class SinkPlan {
         long copiedEnd =
                 partition < link.copiedEnds().size() ? link.copiedEnds().get(partition) : 0;
         Position moved = position.nextOffset() > copiedEnd
-                ? truncate(partition, position, copiedEnd, copiedEnd)
+                ? truncate(partition, position, copiedEnd, copiedEnd, true)
                 : new Position(position.nextOffset(), -1, copiedEnd);
         start.put(partition, moved);
         changes.positions().put(partition, moved);
@@ -109,7 +114,14 @@ final class SinkPlan {
         }
         if (before != null && result.divergingOffset() >= 0) {
             changes.positions()
-                    .put(partition, truncate(partition, before, result.divergingOffset(), result.lastStableOffset()));
+                    .put(
+                            partition,
+                            truncate(
+                                    partition,
+                                    before,
+                                    result.divergingOffset(),
+                                    result.lastStableOffset(),
+                                    precedesRestore(partition, before)));
             return;
         }
         if (before != null && before.nextOffset() < result.logStartOffset()) {
@@ -124,11 +136,29 @@ final class SinkPlan {
         }
     }
 
-    private Position truncate(int partition, Position before, long divergingOffset, long endOffset) {
+    private boolean precedesRestore(int partition, Position position) {
+        return restores.stream()
+                .anyMatch(each -> partition < each.ends().size()
+                        && each.isPassedBy(partition, position.nextOffset(), position.leaderEpoch()));
+    }
+
+    /** @param keepsRows true after a restore or a failover, when the table may have the only copy of the lost records */
+    private Position truncate(int partition, Position before, long divergingOffset, long endOffset, boolean keepsRows) {
         String message = "The sink had read up to offset %s, but the partition has lost its records from offset %s on"
                 .formatted(before.nextOffset() - 1, divergingOffset);
-        changes.parked().add(Parked.at(partition, divergingOffset, Reason.TRUNCATED, message));
-        if (!isTable) {
+        if (keepsRows && mode == Sink.Mode.ALL) {
+            throw new IllegalStateException(
+                    "Only the table has the offsets " + divergingOffset + " to " + (before.nextOffset() - 1)
+                            + " of partition " + partition
+                            + ", and new records take them. Save the table's rows, call rowlock.dematerialize, empty the table, and call rowlock.materialize again");
+        }
+        changes.parked()
+                .add(Parked.at(
+                        partition,
+                        divergingOffset,
+                        Reason.TRUNCATED,
+                        message + (isTable && keepsRows ? ". The table keeps their values" : "")));
+        if (!isTable || keepsRows) {
             return new Position(divergingOffset, -1, endOffset);
         }
         // The lost records may have replaced the values of earlier ones, so the table needs the whole partition again.

@@ -1,5 +1,7 @@
 package io.rowlock.broker.outbox.sink;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
@@ -10,9 +12,9 @@ import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -45,8 +47,10 @@ public final class SinkRunner {
 
     private volatile long problems;
 
+    /** Only the thread changes it. */
+    private final Map<Long, SinkSession> sessions = new ConcurrentSkipListMap<>();
+
     // Confined to the thread.
-    private final Map<Long, SinkSession> sessions = new TreeMap<>();
     private boolean running;
     private long loadDueNanos;
     private long reconnectedNanos;
@@ -158,5 +162,12 @@ public final class SinkRunner {
     public void read(MetricSink metrics) {
         metrics.value(BrokerMetrics.OUTBOX_SINK_PROBLEMS, problems, name);
         metrics.value(BrokerMetrics.OUTBOX_SINK_PARKED, parkedRecords.sum(), name);
+    }
+
+    public void report(AlertSink alerts) {
+        if (active.get()) {
+            alerts.report(AlertKind.SINK_PROBLEM, outage);
+            sessions.values().forEach(session -> session.report(alerts));
+        }
     }
 }

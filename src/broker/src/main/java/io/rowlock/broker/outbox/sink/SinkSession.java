@@ -1,9 +1,12 @@
 package io.rowlock.broker.outbox.sink;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.source.Sink;
@@ -42,7 +45,7 @@ final class SinkSession {
     private final LongAdder parkedRecords;
     private final TopicReader reader;
 
-    private Sink sink;
+    private volatile Sink sink;
 
     /** After a failed or rejected write, only the database knows the positions. */
     private boolean awaitsReload;
@@ -50,7 +53,7 @@ final class SinkSession {
     /** Halved after a failed write, because a table with a slow trigger would time out at the same size forever. */
     private int recordsMax = SinkPlan.RECORDS_MAX;
 
-    private @Nullable String problem;
+    private volatile @Nullable String problem;
     private @Nullable String storedProblem;
 
     SinkSession(
@@ -73,6 +76,21 @@ final class SinkSession {
         sink = stored;
         storedProblem = stored.problem();
         awaitsReload = false;
+    }
+
+    /** Any thread. */
+    void report(AlertSink alerts) {
+        String name = "The sink of topic " + sink.topic() + " in outbox " + source;
+        String cause = problem;
+        if (cause != null) {
+            alerts.report(AlertKind.SINK_PROBLEM, sink.topic(), name + " waits: " + cause);
+        }
+        if (sink.hasParked()) {
+            alerts.report(
+                    AlertKind.SINK_PARKED,
+                    sink.topic(),
+                    name + " differs from its topic, and has parked records or notices.");
+        }
     }
 
     boolean hasProblem() {
@@ -149,8 +167,13 @@ final class SinkSession {
         return environment.authorizer().forConnection(null).access(sink.principal(), ApiKey.FETCH);
     }
 
+    private SinkPlan newPlan(TopicInfo topic) {
+        return new SinkPlan(
+                sink, topic, Divergence.restoresOf(environment.image().get(), topic.id()), recordsMax);
+    }
+
     private CompletionStage<Turn> copy(TopicInfo topic) {
-        return reader.read(topic, new SinkPlan(sink, topic, recordsMax).start())
+        return reader.read(topic, newPlan(topic).start())
                 .thenComposeAsync(results -> plan(topic, results), thread)
                 .thenComposeAsync(
                         plan -> plan.changes.positions().isEmpty()
@@ -185,7 +208,7 @@ final class SinkSession {
     }
 
     private SinkPlan plan(TopicInfo topic, Map<Integer, SinkResult> results, RecordMapper mapper) {
-        SinkPlan plan = new SinkPlan(sink, topic, recordsMax);
+        SinkPlan plan = newPlan(topic);
         results.forEach((partition, result) -> plan.add(partition, result, mapper));
         return plan;
     }

@@ -3,6 +3,7 @@ package io.rowlock.broker.outbox.source;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,12 @@ public interface OutboxSource {
 
     /** The relay calls it before its first poll, and then regularly. */
     CompletionStage<Backlog> backlog();
+
+    /** The next positions in the order of their keys. Empty at the end, and for the cluster's own database, whose positions a restore sets. */
+    CompletionStage<List<ConsumerPosition>> positionsAfter(@Nullable ConsumerPosition last);
+
+    /** Sets each position to an offset, unless it has changed since it was read. */
+    CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets);
 
     /** The sinks of the same database. Another thread uses them. */
     SinkStore sinks();

@@ -24,7 +24,8 @@ public record Sink(
         long token,
         @Nullable UUID topicId,
         Map<Integer, Position> positions,
-        @Nullable String problem) {
+        @Nullable String problem,
+        boolean hasParked) {
 
     /** What becomes of the records. */
     public enum Mode {
@@ -47,6 +48,7 @@ public record Sink(
 
     /** The same sink with other positions. */
     public Sink at(long newToken, UUID newTopicId, Map<Integer, Position> newPositions) {
-        return new Sink(id, topic, mode, hasBinaryKeys, principal, newToken, newTopicId, newPositions, problem);
+        return new Sink(
+                id, topic, mode, hasBinaryKeys, principal, newToken, newTopicId, newPositions, problem, hasParked);
     }
 }

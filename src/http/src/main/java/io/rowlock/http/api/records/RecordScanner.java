@@ -92,8 +92,14 @@ final class RecordScanner {
                 pollOrPause(found::add);
             }
         }
-        if (range == null || ends.remove(partition) != null) {
+        if (range == null) {
             throw partitions.get(partition).noLeader();
+        }
+        if (ends.remove(partition) != null) {
+            throw AdminErrors.failure(
+                    ErrorCode.LEADER_NOT_AVAILABLE,
+                    "The leader of " + topic + "-" + partition + " has not returned offset " + offset
+                            + " in time. It may be unreachable, or its disk or the bucket may fail: run rowlock doctor.");
         }
         return found.stream().findFirst();
     }

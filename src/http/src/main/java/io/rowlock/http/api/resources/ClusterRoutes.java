@@ -2,6 +2,7 @@ package io.rowlock.http.api.resources;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.BalancerStatus;
+import io.rowlock.admin.ClusterProblems;
 import io.rowlock.admin.Node;
 import io.rowlock.admin.Topics;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -20,20 +21,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /cluster}. */
 public final class ClusterRoutes {
 
-    private static final List<Metric> OVERVIEW = Stream.concat(
-                    ClusterAlerts.METRICS.stream(),
-                    Stream.of(
-                            BrokerMetrics.BACKUP_AGE,
-                            BrokerMetrics.LEASE_AGE,
-                            BrokerMetrics.TOPIC_LOG,
-                            BrokerMetrics.DISK_FREE))
-            .toList();
+    private static final List<Metric> OVERVIEW = List.of(
+            BrokerMetrics.LEASE_HELD,
+            BrokerMetrics.BACKUP_AGE,
+            BrokerMetrics.LEASE_AGE,
+            BrokerMetrics.TOPIC_LOG,
+            BrokerMetrics.DISK_FREE);
 
     private static final List<Metric> TRAFFIC =
             List.of(BrokerMetrics.TOPIC_RECORDS_IN, BrokerMetrics.TOPIC_BYTES_IN, BrokerMetrics.TOPIC_BYTES_OUT);
@@ -54,7 +52,7 @@ public final class ClusterRoutes {
             @Schema("Null if the cluster has no bucket.") @Nullable
             BackupStatus backup,
 
-            @Schema("Critical items come first.") List<ClusterAlerts.Alert> attention) {}
+            @Schema("Critical items come first.") List<Alert> attention) {}
 
     @Schema(name = "Node")
     record NodeStatus(
@@ -145,7 +143,9 @@ public final class ClusterRoutes {
                 summary.leaderless(),
                 nodes,
                 backup,
-                ClusterAlerts.of(readings, summary, backup));
+                ClusterProblems.describe(call.session(), false).stream()
+                        .map(Alert::of)
+                        .toList());
     }
 
     private static NodeStatus status(Node node, NodeStats.@Nullable Reading reading, int leaders, int replicas) {

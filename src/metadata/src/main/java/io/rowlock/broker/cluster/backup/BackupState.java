@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,20 +19,31 @@ import org.jspecify.annotations.Nullable;
  * @param timeline the {@link ProducerIdFloor} at the publication. After a restore of PostgreSQL, the bucket may have newer manifests
  * @param recoverableAtMillis a restore has everything that was committed before this time. -1 until a backup is complete
  * @param bytes of the records that the manifest lists
- * @param problem why the backup is behind, or empty
+ * @param problem why the backup is behind or incomplete, or empty
  */
 public record BackupState(
-        ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
+        ManifestId manifest,
+        long timeline,
+        long recoverableAtMillis,
+        long bytes,
+        String location,
+        String problem,
+        AuditState audit) {
 
     /** The cluster has never had a bucket. */
     public static final BackupState NONE = new BackupState(ManifestId.NONE, 0, -1, 0, "", "");
 
     private static final List<String> KEY = List.of("latest");
 
-    /** {@code [latest] -> [manifest, timeline, recoverable at, bytes, location, problem]}. */
+    /** {@code [latest] -> [manifest, timeline, recoverable at, bytes, location, problem, cursor, damaged partitions...]}. */
     public static final EntryKind<BackupState> STORED = new EntryKind<>("backup", rows -> decode(rows.get(KEY)));
 
     private static final int PROBLEM_LENGTH_MAX = 1_000;
+
+    public BackupState(
+            ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
+        this(manifest, timeline, recoverableAtMillis, bytes, location, problem, AuditState.NONE);
+    }
 
     private static BackupState decode(@Nullable List<String> row) {
         return row == null
@@ -42,7 +54,10 @@ public record BackupState(
                         Long.parseLong(row.get(2)),
                         Long.parseLong(row.get(3)),
                         row.get(4),
-                        row.get(5));
+                        row.get(5),
+                        row.size() > 6
+                                ? new AuditState(row.get(6), AuditState.parse(row.subList(7, row.size())))
+                                : AuditState.NONE);
     }
 
     public static BackupState in(MetadataImage image) {
@@ -70,20 +85,20 @@ public record BackupState(
     public BackupState withProblem(String where, String text) {
         String shown =
                 text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)).replace('\0', ' ');
-        return new BackupState(manifest, timeline, recoverableAtMillis, bytes, where, shown);
+        return new BackupState(manifest, timeline, recoverableAtMillis, bytes, where, shown, audit);
     }
 
     /** The value of the entry. */
     public Map<List<String>, List<String>> rows() {
-        return Map.of(
-                KEY,
-                List.of(
-                        manifest.toString(),
-                        Long.toString(timeline),
-                        Long.toString(recoverableAtMillis),
-                        Long.toString(bytes),
-                        location,
-                        problem));
+        Stream<String> fields = Stream.of(
+                manifest.toString(),
+                Long.toString(timeline),
+                Long.toString(recoverableAtMillis),
+                Long.toString(bytes),
+                location,
+                problem,
+                audit.cursor());
+        return Map.of(KEY, Stream.concat(fields, audit.damagedNames().stream()).toList());
     }
 
     public void storeIn(EntryEditor entries) {

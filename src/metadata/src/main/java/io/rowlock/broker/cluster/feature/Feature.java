@@ -48,7 +48,13 @@ public enum Feature {
     DELEGATION_TOKENS("rowlock.delegation.token.version", 1),
 
     /** Level 1 allows subscriptions to client metrics. A client stops pushing for good if it meets release 80f7a89e. */
-    CLIENT_METRICS("rowlock.client.metrics.version", 1);
+    CLIENT_METRICS("rowlock.client.metrics.version", 1),
+
+    /**
+     * Level 1 allows stored losses, {@code remote.log.outage.policy}, and links that encrypt credentials, copy share groups and take over
+     * tiered topics. Release 18d862f0 would store a share group's offsets as a consumer group's, and send encrypted passwords to a source.
+     */
+    RECOVERY("rowlock.recovery.version", 1);
 
     private final String featureName;
     private final int maxLevel;

@@ -32,6 +32,7 @@ public record LinkedTopic(
             TopicConfigs.FLUSH_MS.name(),
             TopicConfigs.PREALLOCATE.name(),
             TieringConfigs.COPY_DISABLE.name(),
+            TieringConfigs.OUTAGE_POLICY.name(),
             TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name(),
             TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
             TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
@@ -44,6 +45,7 @@ public record LinkedTopic(
     private static final String COPIED_ENDS = PREFIX + "copied.ends";
     private static final String BOUNDARIES = PREFIX + "boundaries";
     private static final String FAILBACK_AT = PREFIX + "failback.ms";
+    private static final String FAILOVER_AT = PREFIX + "failover.ms";
     private static final String SEALED = PREFIX + "sealed";
 
     /** A topic only moves forward: from copying, through a state in which leaders write the boundary, to a final state. */
@@ -126,7 +128,20 @@ public record LinkedTopic(
     public Map<String, String> addForFailback(Map<String, String> configs, long nowMillis) {
         Map<String, String> next = addTo(configs);
         next.put(FAILBACK_AT, Long.toString(nowMillis));
+        next.remove(FAILOVER_AT);
         return next;
+    }
+
+    /** Returns {@code configs} with the start of a failover, before which no client has written to the topic. */
+    public Map<String, String> addFailover(Map<String, String> configs, long nowMillis) {
+        Map<String, String> next = with(State.FAILING_OVER).addTo(configs);
+        next.put(FAILOVER_AT, Long.toString(nowMillis));
+        return next;
+    }
+
+    /** When the topic's failover began, or -1. */
+    public static long failoverMillis(Map<String, String> configs) {
+        return Long.parseLong(configs.getOrDefault(FAILOVER_AT, "-1"));
     }
 
     /** When a link last took over the existing topic, or -1. The link may replace the offsets that were committed before. */

@@ -14,6 +14,8 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.cluster.loss.Divergence;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
@@ -25,8 +27,10 @@ import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.ReassignmentConfigs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * Writes the metadata of a backup into a store that no node has used.
@@ -59,8 +63,15 @@ public final class BucketRestoreRules {
      * @param image with the partitions as they are to be stored
      * @param nextProducerId of the original cluster, at about the time of the backup
      * @param backup of the manifest that the new cluster continues. Its timeline is replaced
+     * @param divergences by topic id
      */
-    public static void finish(MetadataTransaction tx, MetadataImage image, long nextProducerId, BackupState backup) {
+    public static void finish(
+            MetadataTransaction tx,
+            MetadataImage image,
+            long nextProducerId,
+            BackupState backup,
+            Map<UUID, Divergence> divergences,
+            List<Loss> losses) {
         createTopics(tx, image);
         // The new cluster's nodes with the same ids are not about to be removed.
         Map<String, String> allNodes = new HashMap<>(image.brokerOverrides().allNodes());
@@ -86,6 +97,8 @@ public final class BucketRestoreRules {
         new BackupState(backup.manifest(), floor, backup.recoverableAtMillis(), backup.bytes(), backup.location(), "")
                 .storeIn(entries);
         new RestoreOrigin(image.clusterId(), backup.manifest(), true).storeIn(entries);
+        Divergence.storeRestored(entries, divergences);
+        Loss.store(entries, losses);
     }
 
     private static void createTopics(MetadataTransaction tx, MetadataImage image) {

@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.IsrChange;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +88,7 @@ final class LeadershipRules {
         ElectionOutcome noCandidate =
                 preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;
         Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>();
+        Map<UUID, Set<Integer>> unclean = new HashMap<>();
         partitions.forEach(id -> outcomes.put(id, ElectionOutcome.UNKNOWN_PARTITION));
         tx.update(tx.read().partitions(partitions), (id, row) -> {
             PartitionInfo p = row.info();
@@ -97,9 +101,29 @@ final class LeadershipRules {
                     ? null
                     : preferred ? electPreferred(nodes, isolations, p) : electUnclean(nodes, row);
             outcomes.put(id, next == null ? noCandidate : ElectionOutcome.ELECTED);
+            if (next != null && !preferred) {
+                unclean.computeIfAbsent(id.topicId(), any -> new TreeSet<>()).add(id.index());
+            }
             return next == null ? row : row.with(next);
         });
+        if (!unclean.isEmpty()) {
+            reportUnclean(tx, unclean);
+        }
         return outcomes;
+    }
+
+    private static void reportUnclean(MetadataTransaction tx, Map<UUID, Set<Integer>> partitions) {
+        Loss.report(
+                tx.entries(),
+                tx.read().topics(partitions.keySet(), List.of()).stream()
+                        .map(topic -> new Loss(
+                                "an election",
+                                topic.name(),
+                                "An unclean election may have lost the last records of topic " + topic.name()
+                                        + ", and new records take their offsets."
+                                        + " Reset the offsets and SQL positions that were beyond the new end. Partitions: "
+                                        + partitions.get(topic.id())))
+                        .toList());
     }
 
     private static @Nullable PartitionInfo electPreferred(

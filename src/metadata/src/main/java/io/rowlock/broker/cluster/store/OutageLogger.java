@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.store;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Logs a recurring failure: its start, a reminder every minute, and its end. Not thread-safe. */
 public final class OutageLogger {
@@ -16,6 +17,7 @@ public final class OutageLogger {
     private long sinceNanos;
     private long loggedNanos;
     private long failures;
+    private volatile @Nullable String current;
 
     /** @param subject the operation that starts each message, such as "Reading the metadata store" */
     public OutageLogger(Clock clock, System.Logger log, String subject) {
@@ -27,6 +29,7 @@ public final class OutageLogger {
     public void failed(Throwable failure) {
         long now = clock.monotonicNanos();
         failures++;
+        current = subject + " failed: " + reason(failure);
         if (!failing) {
             failing = true;
             sinceNanos = now;
@@ -44,6 +47,7 @@ public final class OutageLogger {
     public void succeeded() {
         if (failing) {
             failing = false;
+            current = null;
             log.log(
                     System.Logger.Level.INFO,
                     subject + " works again after "
@@ -52,6 +56,11 @@ public final class OutageLogger {
                             + " failures");
             failures = 0;
         }
+    }
+
+    /** The last failure, or null if the operation has succeeded since. Any thread. */
+    public @Nullable String current() {
+        return current;
     }
 
     public static String reason(Throwable failure) {

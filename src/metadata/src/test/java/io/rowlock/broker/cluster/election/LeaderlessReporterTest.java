@@ -60,7 +60,7 @@ class LeaderlessReporterTest {
         assertThat(lines).hasSize(3).noneMatch(line -> line.contains("orders-0"));
         assertThat(lines.get(0)).contains("1 partition (orders-1)", "nodes [2], which are down", "Start");
         assertThat(lines.get(1)).contains("orders-2", "offline on nodes [1]");
-        assertThat(lines.get(2)).contains("orders-3", "previous data directory", "--election-type unclean");
+        assertThat(lines.get(2)).contains("orders-3", "previous data directory", "rowlock cluster elect-unclean");
     }
 
     @Test

@@ -43,7 +43,8 @@ class BucketRestoreRulesTest {
                 BrokerOverrides.NONE.withAllNodes(Map.of("retiring.node.ids", "3", "log.retention.ms", "5")),
                 entries));
         MetadataTransaction tx = new MetadataTransaction(new InMemoryReader(rows, 0));
-        BucketRestoreRules.finish(tx, backup, nextProducerId, new BackupState(MANIFEST, 0, 900, 5, "memory:", ""));
+        BucketRestoreRules.finish(
+                tx, backup, nextProducerId, new BackupState(MANIFEST, 0, 900, 5, "memory:", ""), Map.of(), List.of());
         tx.writeTo(new InMemoryWriter(rows, 0, () -> new UUID(2, 2)));
         return MetadataImage.EMPTY.apply(new MetadataDelta(
                 1, true, "new", List.of(), List.of(), Set.of(), Map.of(), rows.brokerConfigs, rows.entries));

@@ -1,4 +1,4 @@
-package io.rowlock.http.api.resources;
+package io.rowlock.broker.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,77 @@
+package io.rowlock.broker.alert;
+
+import java.util.Locale;
+
+/** The conditions that {@code rowlock doctor} lists. Scripts and alert rules rely on the labels. */
+public enum AlertKind {
+    NODE_DOWN(
+            Severity.WARNING,
+            "Start the node. If it is gone for good, run rowlock cluster drain and rowlock cluster unregister."),
+    NODE_UNREACHABLE(
+            Severity.WARNING,
+            "Check the node's log, and the network to its peer listener. Its own problems are not listed."),
+    LEASE_LOST(Severity.CRITICAL, "Check PostgreSQL, and the node's connection to it."),
+    DISK_FULL(Severity.CRITICAL, "Enlarge the disk, or move partitions. See docs/manage/troubleshooting.md."),
+    SUPER_USERS_ONLY(Severity.CRITICAL, "Review the users and ACLs, and confirm them. See docs/security/nodes.md."),
+    OFFLINE_PARTITIONS(Severity.CRITICAL, "See docs/manage/troubleshooting-partitions.md."),
+    OFFLINE_REPLICAS(
+            Severity.CRITICAL,
+            "Repair the disk or the file that the node's log names. See docs/manage/troubleshooting-files.md."),
+    UNDER_MIN_ISR(Severity.CRITICAL, "Start or repair the nodes of the other replicas."),
+    UNDER_REPLICATED_PARTITIONS(
+            Severity.WARNING, "Start or repair the nodes of those replicas, or wait until they have caught up."),
+    LONG_TRANSACTION(Severity.WARNING, "Find it with rowlock transaction list. Stop its producer, or abort it."),
+    CERTIFICATE_EXPIRING(Severity.WARNING, "Renew it. See docs/security/tls.md."),
+    OUTBOX_FAILING(Severity.WARNING, "Check that database and the source's settings. The relay retries by itself."),
+    OUTBOX_DELAYED(Severity.WARNING, "Query rowlock.v_outbox_backlog in that database for the blocked partitions."),
+    OUTBOX_PARKED(Severity.WARNING, "Query rowlock.v_outbox_parked in that database, and retry or discard the rows."),
+    SINK_PROBLEM(Severity.WARNING, "Fix the cause, and the sink continues. See docs/manage/sinks.md."),
+    SINK_PARKED(Severity.WARNING, "Query rowlock.v_sink_parked in that database, and discard what you have handled."),
+    LINK_PROBLEMS(Severity.WARNING, "Run rowlock link status for all problems. See docs/manage/links.md."),
+    LINK_DELAYED(
+            Severity.WARNING,
+            "Run rowlock link status. Resume the link if it is paused, or check its source and its throttle."),
+    BACKUP_PROBLEM(
+            Severity.WARNING, "Fix the cause, and the backup catches up. See docs/manage/backup-and-restore.md."),
+    BUCKET_FAILING(
+            Severity.WARNING,
+            "Fix the cause, and the node retries. For a damaged object, see docs/manage/restore-drill.md."),
+    PARTITION_DOWNLOADING(Severity.CRITICAL, "Wait for the download. If it fails, see docs/manage/restore-drill.md."),
+    DATA_LOSS(
+            Severity.WARNING,
+            "Recover what your applications need, and then run rowlock doctor --acknowledge with the id."),
+    HIDDEN_PROBLEMS(Severity.WARNING, "Run rowlock doctor as a user with Describe on all topics."),
+    RISKY_SETTING(Severity.RISK, "See docs/deploy/production-checklist.md.");
+
+    /** In the order of a listing. */
+    public enum Severity {
+        CRITICAL,
+        WARNING,
+        /** Nothing is wrong yet. */
+        RISK;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final Severity severity;
+    private final String remedy;
+
+    AlertKind(Severity severity, String remedy) {
+        this.severity = severity;
+        this.remedy = remedy;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    public String remedy() {
+        return remedy;
+    }
+
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

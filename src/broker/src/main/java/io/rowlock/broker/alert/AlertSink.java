@@ -1,0 +1,22 @@
+package io.rowlock.broker.alert;
+
+import io.rowlock.broker.cluster.store.OutageLogger;
+
+/** Receives the current problems of a node's features. Not thread-safe. */
+@FunctionalInterface
+public interface AlertSink {
+
+    /**
+     * @param topic only a user who may describe it sees the problem. Empty for a problem of the cluster
+     * @param message says what is wrong and why, without credentials
+     */
+    void report(AlertKind kind, String topic, String message);
+
+    /** Reports the operation's failure, if it is failing. */
+    default void report(AlertKind kind, OutageLogger operation) {
+        String failure = operation.current();
+        if (failure != null) {
+            report(kind, "", failure);
+        }
+    }
+}

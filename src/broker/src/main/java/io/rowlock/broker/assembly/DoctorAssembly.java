@@ -1,0 +1,59 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.doctor.DescribeProblemsHandler;
+import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.message.AcknowledgeLossesRequest;
+import io.rowlock.protocol.message.AcknowledgeLossesResponse;
+import io.rowlock.protocol.message.DescribeProblemsRequest;
+import io.rowlock.protocol.message.DescribeProblemsResponse;
+import java.util.concurrent.CompletionStage;
+
+/** The APIs of {@code rowlock doctor}. */
+public record DoctorAssembly(BrokerContext node, NodeStats stats) implements FeatureAssembly {
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        apis.<DescribeProblemsRequest, DescribeProblemsResponse>serve(
+                ApiKey.DESCRIBE_PROBLEMS,
+                AuthorizationRule.cluster(
+                        AclOperation.DESCRIBE,
+                        (request, error) -> new DescribeProblemsResponse().setErrorCode(error.code())),
+                new DescribeProblemsHandler(node.id(), node::image, node.settings(), stats, node.scheduler()));
+        apis.<AcknowledgeLossesRequest, AcknowledgeLossesResponse>serveAudited(
+                ApiKey.ACKNOWLEDGE_LOSSES,
+                AuthorizationRule.cluster(
+                        AclOperation.ALTER,
+                        (request, error) -> new AcknowledgeLossesResponse().setErrorCode(error.code())),
+                (request, response, attempts) ->
+                        attempts.add(response.errorCode(), () -> "acknowledge losses " + request.ids()),
+                (context, request, reply) -> acknowledge(request).thenAccept(reply));
+    }
+
+    private CompletionStage<AcknowledgeLossesResponse> acknowledge(AcknowledgeLossesRequest request) {
+        return node.updateEntries(entries -> Loss.acknowledge(entries, request.ids()))
+                .handle((done, failure) -> failure == null
+                        ? new AcknowledgeLossesResponse()
+                        : new AcknowledgeLossesResponse()
+                                .setErrorCode(ErrorCode.REQUEST_TIMED_OUT.code())
+                                .setErrorMessage("PostgreSQL is unavailable"));
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        if (node.config().durability() != Durability.FSYNC) {
+            alerts.report(
+                    AlertKind.RISKY_SETTING,
+                    "",
+                    "Node " + node.id()
+                            + " acknowledges records that a power loss can lose. Set rowlock.log.durability=fsync.");
+        }
+    }
+}

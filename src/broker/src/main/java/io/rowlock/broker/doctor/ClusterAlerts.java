@@ -1,0 +1,296 @@
+package io.rowlock.broker.doctor;
+
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.cluster.election.LeaderlessReporter;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.metrics.BrokerMetrics;
+import io.rowlock.broker.metrics.Metric;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
+import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the conditions in a cluster that an operator should act on. Not thread-safe. */
+public final class ClusterAlerts {
+
+    /** The metrics that the conditions need. */
+    static final List<Metric> METRICS = List.of(
+            BrokerMetrics.LEASE_HELD,
+            BrokerMetrics.DISK_FULL,
+            BrokerMetrics.SUPER_USERS_ONLY,
+            BrokerMetrics.UNDER_MIN_ISR,
+            BrokerMetrics.PARTITIONS,
+            BrokerMetrics.CERTIFICATE_EXPIRY,
+            BrokerMetrics.TRANSACTION_AGE,
+            BrokerMetrics.OUTBOX_FAILING,
+            BrokerMetrics.OUTBOX_AGE,
+            BrokerMetrics.OUTBOX_PARKED,
+            BrokerMetrics.LINK_PROBLEMS,
+            BrokerMetrics.LINK_LAG_SECONDS);
+
+    // The Prometheus rules in docker/prometheus/alerts.yaml have the same thresholds.
+    static final long LONG_TRANSACTION_SECONDS = 300;
+    static final long OUTBOX_DELAY_SECONDS = 60;
+    static final long LINK_LAG_SECONDS = 60;
+
+    private static final Duration CERTIFICATE_WARNING = Duration.ofDays(7);
+    private static final int NO_NODE = -1;
+
+    /** Any node may report these, and they are listed once. */
+    private static final Set<AlertKind> CLUSTER_WIDE =
+            Set.of(AlertKind.BACKUP_PROBLEM, AlertKind.LINK_PROBLEMS, AlertKind.LINK_DELAYED, AlertKind.RISKY_SETTING);
+
+    private final MetadataImage image;
+    private final Predicate<String> mayDescribe;
+    private final Map<AlertKind.Severity, Set<DescribedProblem>> found = new EnumMap<>(AlertKind.Severity.class);
+
+    /** Starts with what the metadata shows. */
+    ClusterAlerts(MetadataImage image, Predicate<String> mayDescribe) {
+        this.image = image;
+        this.mayDescribe = mayDescribe;
+        image.nodes().stream()
+                .filter(node -> !node.isServing())
+                .forEach(node -> add(AlertKind.NODE_DOWN, node.id(), "Node " + node.id() + " is down."));
+        checkPartitions();
+        for (Loss loss : Loss.in(image)) {
+            if (isShown(loss.topic())) {
+                add(
+                        AlertKind.Severity.WARNING,
+                        describe(AlertKind.DATA_LOSS, NO_NODE, loss.message()).setLossId(loss.id()));
+            }
+        }
+    }
+
+    /** Writes a node's metrics to the sink, and then the numbers of the cluster's problems and of its own. */
+    public static void readWithProblems(int nodeId, MetadataImage image, NodeStats stats, MetricSink sink) {
+        ClusterAlerts alerts = new ClusterAlerts(image, topic -> true);
+        alerts.addNode(nodeId, stats.readLocally(METRICS, sink));
+        Map<String, Long> counts = alerts.list(false).stream()
+                .collect(Collectors.groupingBy(DescribedProblem::kind, Collectors.counting()));
+        for (AlertKind kind : AlertKind.values()) {
+            if (kind.severity() != AlertKind.Severity.RISK) {
+                sink.value(
+                        BrokerMetrics.PROBLEMS,
+                        counts.getOrDefault(kind.label(), 0L),
+                        kind.label(),
+                        kind.severity().label());
+            }
+        }
+    }
+
+    /** Critical items come first. */
+    List<DescribedProblem> list(boolean withRisks) {
+        return found.entrySet().stream()
+                .filter(each -> withRisks || each.getKey() != AlertKind.Severity.RISK)
+                .flatMap(each -> each.getValue().stream())
+                .toList();
+    }
+
+    /** A user learns that something is hidden, because an empty list means that all is well. */
+    private boolean isShown(String topic) {
+        boolean shown = topic.isEmpty() || mayDescribe.test(topic);
+        if (!shown) {
+            add(AlertKind.HIDDEN_PROBLEMS, NO_NODE, "There are problems in topics that you may not describe.");
+        }
+        return shown;
+    }
+
+    private void checkPartitions() {
+        List<TopicInfo> topics = image.topics().stream()
+                .filter(topic -> topic.partitions().stream()
+                        .anyMatch(each -> each.leader() == PartitionInfo.NO_LEADER || isUnderReplicated(each)))
+                .filter(topic -> isShown(topic.name()))
+                .toList();
+        for (LeaderlessReporter.Finding finding : LeaderlessReporter.find(image, topics)) {
+            add(
+                    AlertKind.OFFLINE_PARTITIONS,
+                    NO_NODE,
+                    have(finding.partitions(), "partition") + " no leader. " + finding.text());
+        }
+        long underReplicated = topics.stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(ClusterAlerts::isUnderReplicated)
+                .count();
+        if (underReplicated > 0) {
+            add(
+                    AlertKind.UNDER_REPLICATED_PARTITIONS,
+                    NO_NODE,
+                    have(underReplicated, "partition") + " a replica outside the ISR.");
+        }
+    }
+
+    private static boolean isUnderReplicated(PartitionInfo partition) {
+        return partition.inSyncReplicas().size() < partition.replicas().size();
+    }
+
+    void addRisks(BrokerSettings settings) {
+        new RiskySettings(image, settings, mayDescribe)
+                .list()
+                .forEach(risk -> add(AlertKind.RISKY_SETTING, NO_NODE, risk));
+    }
+
+    void addUnreachable(int id, String cause) {
+        add(AlertKind.NODE_UNREACHABLE, id, "Node " + id + " does not respond: " + cause);
+    }
+
+    void addNode(int id, NodeStats.Reading reading) {
+        checkNode(id, reading);
+        checkBacklogs(id, reading);
+        List<StatsAlert> reported = reading.alerts();
+        if (reported == null) {
+            checkWithoutCauses(id, reading);
+            return;
+        }
+        for (StatsAlert alert : reported) {
+            if (isShown(alert.topic())) {
+                Stream.of(AlertKind.values())
+                        .filter(kind -> kind.label().equals(alert.kind()))
+                        .findFirst()
+                        .ifPresentOrElse(kind -> add(kind, id, alert.message()), () -> addOfLaterRelease(id, alert));
+            }
+        }
+    }
+
+    private void addOfLaterRelease(int id, StatsAlert alert) {
+        add(
+                AlertKind.Severity.WARNING,
+                new DescribedProblem()
+                        .setKind(alert.kind())
+                        .setMessage(alert.message())
+                        .setNode(id)
+                        .setRemedy("Run rowlock doctor against node " + id + ", which has a later release."));
+    }
+
+    private void checkNode(int id, NodeStats.Reading reading) {
+        String node = "Node " + id;
+        if (reading.byLabel(BrokerMetrics.LEASE_HELD).containsValue(0.0)) {
+            add(AlertKind.LEASE_LOST, id, node + " cannot renew its lease: check PostgreSQL.");
+        }
+        if (reading.value(BrokerMetrics.DISK_FULL) > 0) {
+            add(AlertKind.DISK_FULL, id, node + " rejects records, because its disk is full.");
+        }
+        if (reading.value(BrokerMetrics.SUPER_USERS_ONLY) > 0) {
+            add(
+                    AlertKind.SUPER_USERS_ONLY,
+                    id,
+                    node + " serves only super users: confirm the restored users and ACLs.");
+        }
+        long offline = reading.byLabel(BrokerMetrics.PARTITIONS)
+                .getOrDefault("offline", 0.0)
+                .longValue();
+        if (offline > 0) {
+            add(
+                    AlertKind.OFFLINE_REPLICAS,
+                    id,
+                    "On node " + id + ", " + have(offline, "replica") + " a failed disk or log.");
+        }
+        long underMinIsr = (long) reading.value(BrokerMetrics.UNDER_MIN_ISR);
+        if (underMinIsr > 0) {
+            add(
+                    AlertKind.UNDER_MIN_ISR,
+                    id,
+                    "On node " + id + ", " + have(underMinIsr, "partition")
+                            + " too few in-sync replicas for acks=all.");
+        }
+        reading.byLabel(BrokerMetrics.CERTIFICATE_EXPIRY).forEach((listener, seconds) -> {
+            Instant expiry = Instant.ofEpochSecond(seconds.longValue());
+            if (expiry.minus(CERTIFICATE_WARNING).toEpochMilli() < reading.timeMs()) {
+                add(
+                        AlertKind.CERTIFICATE_EXPIRING,
+                        id,
+                        "The certificate of listener " + listener + " on node " + id + " expires at " + expiry + ".");
+            }
+        });
+    }
+
+    private void checkBacklogs(int id, NodeStats.Reading reading) {
+        long blocked = (long) reading.value(BrokerMetrics.TRANSACTION_AGE);
+        if (blocked >= LONG_TRANSACTION_SECONDS) {
+            add(
+                    AlertKind.LONG_TRANSACTION,
+                    id,
+                    "A transaction has blocked read_committed consumers for " + blocked + " s.");
+        }
+        atLeast(
+                reading,
+                BrokerMetrics.OUTBOX_AGE,
+                OUTBOX_DELAY_SECONDS,
+                (name, age) -> add(
+                        AlertKind.OUTBOX_DELAYED, id, "A row of the outbox " + name + " has waited " + age + " s."));
+        atLeast(
+                reading,
+                BrokerMetrics.OUTBOX_PARKED,
+                1,
+                (name, rows) -> add(
+                        AlertKind.OUTBOX_PARKED,
+                        id,
+                        have(rows, "row") + " been parked in the outbox \"" + name + "\"."));
+        atLeast(
+                reading,
+                BrokerMetrics.LINK_LAG_SECONDS,
+                LINK_LAG_SECONDS,
+                (name, lag) ->
+                        add(AlertKind.LINK_DELAYED, id, "The link " + name + " is " + lag + " s behind its source."));
+    }
+
+    /** A node of release 18d862f0 reports only metrics. */
+    private void checkWithoutCauses(int id, NodeStats.Reading reading) {
+        atLeast(
+                reading,
+                BrokerMetrics.OUTBOX_FAILING,
+                1,
+                (name, failing) -> add(
+                        AlertKind.OUTBOX_FAILING,
+                        id,
+                        "Node " + id + " cannot relay the outbox " + name + ": see its log."));
+        atLeast(
+                reading,
+                BrokerMetrics.LINK_PROBLEMS,
+                1,
+                (name, count) -> add(AlertKind.LINK_PROBLEMS, id, "The link " + name + " has problems."));
+    }
+
+    private static void atLeast(
+            NodeStats.Reading reading, Metric metric, long threshold, BiConsumer<String, Long> action) {
+        reading.byLabel(metric).forEach((label, value) -> {
+            if (value >= threshold) {
+                action.accept(label, value.longValue());
+            }
+        });
+    }
+
+    private static String have(long count, String noun) {
+        return count + " " + noun + (count == 1 ? " has" : "s have");
+    }
+
+    private static DescribedProblem describe(AlertKind kind, int node, String message) {
+        return new DescribedProblem()
+                .setKind(kind.label())
+                .setMessage(message)
+                .setRemedy(kind.remedy())
+                .setNode(CLUSTER_WIDE.contains(kind) ? NO_NODE : node);
+    }
+
+    private void add(AlertKind kind, int node, String message) {
+        add(kind.severity(), describe(kind, node, message));
+    }
+
+    private void add(AlertKind.Severity severity, DescribedProblem problem) {
+        found.computeIfAbsent(severity, any -> new LinkedHashSet<>()).add(problem.setSeverity(severity.label()));
+    }
+}

@@ -1,0 +1,113 @@
+package io.rowlock.cli.cluster;
+
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.ClusterProblems;
+import io.rowlock.admin.CommandException;
+import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code rowlock doctor}. */
+@RegisterForReflection
+@Command(
+        name = "doctor",
+        description = {
+            "List the cluster's problems with what to do, and its risky settings.",
+            "Exits with code 1 if there is a problem. Risky settings do not count."
+        })
+public final class DoctorCommand extends ClientCommand implements Callable<Integer> {
+
+    @Option(
+            names = "--acknowledge",
+            paramLabel = "ID",
+            split = ",",
+            description = "Stop listing these losses, or all of them with 'all'.")
+    List<String> acknowledged = new ArrayList<>();
+
+    public DoctorCommand(Terminal terminal) {
+        super(terminal);
+    }
+
+    @Override
+    public Integer call() {
+        return run(acknowledged.isEmpty() ? this::list : this::acknowledge);
+    }
+
+    private void list(AdminSession session) {
+        List<DescribedProblem> all = ClusterProblems.describe(session, true);
+        List<DescribedProblem> problems =
+                all.stream().filter(each -> !each.severity().equals("risk")).toList();
+        List<DescribedProblem> risks = all.subList(problems.size(), all.size());
+        if (output().isJson()) {
+            output().details(new Row().with("problems", rows(problems)).with("risks", rows(risks)));
+        } else {
+            problems.forEach(this::print);
+            if (problems.isEmpty()) {
+                printLine("No problems.");
+            }
+            if (!risks.isEmpty()) {
+                printLine("Risky settings. " + risks.get(0).remedy());
+            }
+            risks.forEach(risk -> printLine("  " + risk.message()));
+        }
+        if (!problems.isEmpty()) {
+            throw CommandException.failed("The cluster has " + Output.count(problems.size(), "problem") + ".");
+        }
+    }
+
+    private void acknowledge(AdminSession session) {
+        List<DescribedProblem> losses = ClusterProblems.describe(session, false).stream()
+                .filter(each -> !each.lossId().isEmpty())
+                .filter(each -> acknowledged.contains("all") || acknowledged.contains(each.lossId()))
+                .toList();
+        List<String> ids = losses.stream().map(DescribedProblem::lossId).toList();
+        for (String id : acknowledged) {
+            if (!id.equals("all") && !ids.contains(id)) {
+                throw CommandException.failed(
+                        "There is no loss with the id '" + id + "'. Run rowlock doctor for the ids.");
+            }
+        }
+        ClusterProblems.acknowledge(session, ids);
+        if (output().isJson()) {
+            output().details(new Row().with("acknowledged", rows(losses)));
+        } else if (losses.isEmpty()) {
+            printLine("There are no losses.");
+        } else {
+            losses.forEach(loss -> printLine("Acknowledged: " + loss.message()));
+        }
+    }
+
+    private void print(DescribedProblem problem) {
+        printLine(problem.severity().toUpperCase(Locale.ROOT) + " " + problem.kind()
+                + (problem.node() < 0 ? "" : " on node " + problem.node())
+                + (problem.lossId().isEmpty() ? "" : ", id " + problem.lossId()));
+        printLine("  " + problem.message());
+        printLine("  " + problem.remedy());
+        printLine("");
+    }
+
+    private void printLine(String text) {
+        output().done(new Row(), text);
+    }
+
+    private static List<Row> rows(List<DescribedProblem> problems) {
+        return problems.stream()
+                .map(each -> new Row()
+                        .with("severity", each.severity())
+                        .with("kind", each.kind())
+                        .with("node", each.node() < 0 ? null : each.node())
+                        .with("id", each.lossId().isEmpty() ? null : each.lossId())
+                        .with("message", each.message())
+                        .with("remedy", each.remedy()))
+                .toList();
+    }
+}

@@ -1,0 +1,55 @@
+package io.rowlock.http.api.resources;
+
+import io.rowlock.http.json.Schema;
+import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
+import org.jspecify.annotations.Nullable;
+
+@Schema(name = "Attention")
+record Alert(
+        @Schema(oneOf = {"critical", "warning"}) String severity,
+
+        @Schema(
+                oneOf = {
+                    "node-down",
+                    "node-unreachable",
+                    "lease-lost",
+                    "disk-full",
+                    "super-users-only",
+                    "offline-partitions",
+                    "offline-replicas",
+                    "under-min-isr",
+                    "under-replicated-partitions",
+                    "long-transaction",
+                    "certificate-expiring",
+                    "outbox-failing",
+                    "outbox-delayed",
+                    "outbox-parked",
+                    "sink-problem",
+                    "sink-parked",
+                    "link-problems",
+                    "link-delayed",
+                    "backup-problem",
+                    "bucket-failing",
+                    "partition-downloading",
+                    "data-loss",
+                    "hidden-problems"
+                })
+        String kind,
+
+        String message,
+        @Schema("What to do.") String remedy,
+        @Nullable Integer node,
+
+        @Schema("The id with which a loss is acknowledged.") @Nullable
+        String id) {
+
+    static Alert of(DescribedProblem problem) {
+        return new Alert(
+                problem.severity(),
+                problem.kind(),
+                problem.message(),
+                problem.remedy(),
+                problem.node() < 0 ? null : problem.node(),
+                problem.lossId().isEmpty() ? null : problem.lossId());
+    }
+}

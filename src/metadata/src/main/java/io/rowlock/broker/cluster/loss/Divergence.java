@@ -1,0 +1,98 @@
+package io.rowlock.broker.cluster.loss;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The point at which a restore or a failover has continued a topic without its last records. New records take the lost offsets, so a
+ * position that an application has stored before that time belongs to the former history.
+ *
+ * @param formerTopicId the topic's id in the former history
+ * @param atMillis no record of the new history is older
+ * @param ends by partition, the end of what both histories share. A later partition shares nothing
+ * @param firstEpochs by partition, a leader epoch between those of the two histories. Empty after a failover, whose epochs are unrelated
+ */
+public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, List<Integer> firstEpochs) {
+
+    /** By topic id: {@code [topic id, time] -> [ends, first epochs]}, both separated by commas. {@code v_restored_topics} reads it too. */
+    public static final EntryKind<Map<UUID, List<Divergence>>> RESTORED = new EntryKind<>(
+            "restored-topic",
+            rows -> rows.entrySet().stream()
+                    .map(row -> new Divergence(
+                            UUID.fromString(row.getKey().get(0)),
+                            Long.parseLong(row.getKey().get(1)),
+                            Stream.of(row.getValue().get(0).split(","))
+                                    .map(Long::valueOf)
+                                    .toList(),
+                            Stream.of(row.getValue().get(1).split(","))
+                                    .map(Integer::valueOf)
+                                    .toList()))
+                    .sorted(Comparator.comparingLong(Divergence::atMillis))
+                    .collect(Collectors.groupingBy(Divergence::formerTopicId)));
+
+    public long end(int partition) {
+        return partition < ends.size() ? ends.get(partition) : 0;
+    }
+
+    /** Whether a position with this leader epoch, or -1, may have passed records that only the former history has. */
+    public boolean isPassedBy(int partition, long nextOffset, int leaderEpoch) {
+        return nextOffset > end(partition)
+                && (partition >= firstEpochs.size() || leaderEpoch < firstEpochs.get(partition));
+    }
+
+    /** The restores of one topic. */
+    public static List<Divergence> restoresOf(MetadataImage image, UUID topicId) {
+        return image.entries().get(RESTORED).getOrDefault(topicId, List.of());
+    }
+
+    /** By topic name. A topic that was created after a restore shares nothing with a former one of its name. */
+    public static Map<String, List<Divergence>> in(MetadataImage image) {
+        long restoredAt = image.entries().get(RESTORED).values().stream()
+                .flatMap(List::stream)
+                .mapToLong(Divergence::atMillis)
+                .max()
+                .orElse(-1);
+        Map<String, List<Divergence>> all = new HashMap<>();
+        for (TopicInfo topic : image.topics()) {
+            List<Divergence> own = new ArrayList<>(restoresOf(image, topic.id()));
+            LinkedTopic link = LinkedTopic.of(topic.configs());
+            long failedOverAt = LinkedTopic.failoverMillis(topic.configs());
+            if (link != null && link.state().isFinal() && failedOverAt >= 0) {
+                own.add(new Divergence(link.sourceTopicId(), failedOverAt, link.copiedEnds(), List.of()));
+            } else if (link == null && own.isEmpty() && restoredAt >= 0) {
+                own.add(new Divergence(topic.id(), restoredAt, List.of(), List.of()));
+            }
+            if (!own.isEmpty()) {
+                all.put(topic.name(), own);
+            }
+        }
+        return all;
+    }
+
+    /** Adds a restore to the earlier ones, because a database may have missed those too. */
+    public static void storeRestored(EntryEditor entries, Map<UUID, Divergence> byTopic) {
+        entries.update(
+                RESTORED,
+                byTopic.values().stream()
+                        .collect(Collectors.toMap(
+                                each -> List.of(each.formerTopicId.toString(), Long.toString(each.atMillis)),
+                                each -> List.of(join(each.ends), join(each.firstEpochs)))),
+                Set.of());
+    }
+
+    private static String join(List<? extends Number> numbers) {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+}
