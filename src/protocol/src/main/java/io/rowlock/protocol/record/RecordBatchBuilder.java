@@ -97,7 +97,7 @@ public final class RecordBatchBuilder {
         out.writeByte(RecordBatch.MAGIC);
         out.writeInt(0);
         out.writeShort(RecordBatch.attributes(compression, timestampType, transactional, control));
-        out.writeInt(count - 1);
+        out.writeInt(Math.max(0, count - 1));
         out.writeLong(baseTimestamp);
         out.writeLong(maxTimestamp);
         out.writeLong(producerId);

@@ -13,13 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param visibility up to which offset the client may read
  * @param throttled the partitions for which the follower has exceeded its replication quota
  * @param replicaSelector set for a consumer that may read from followers; null if only the leader serves it
+ * @param oldClient whether the client needs a {@link BoundaryFilter}
  */
 record FetchLimits(
         int minBytes,
         int maxBytes,
         FetchVisibility visibility,
         Predicate<Partition> throttled,
-        @Nullable ReadReplicaSelector replicaSelector) {
+        @Nullable ReadReplicaSelector replicaSelector,
+        boolean oldClient) {
 
     boolean forReplica() {
         return visibility == FetchVisibility.REPLICA;
@@ -27,6 +29,10 @@ record FetchLimits(
 
     /** The limits for a partition that no longer fits into the response. */
     FetchLimits withoutRecords() {
-        return new FetchLimits(0, 0, visibility, throttled, replicaSelector);
+        return new FetchLimits(0, 0, visibility, throttled, replicaSelector, oldClient);
+    }
+
+    boolean hidesBoundariesOf(Partition partition) {
+        return oldClient && !forReplica() && partition.settings().link() != null;
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
+import io.netty.buffer.Unpooled;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.PartitionView.Status;
@@ -49,8 +50,9 @@ final class FetchPlan {
                 }
                 if (log != null
                         && target.fetchOffset() < visibleEnd(view, log, limits)
-                        && !log.isHot(target.fetchOffset())
-                        && !log.isPrepared(wanted(target, view, log, limits), target.readAhead())) {
+                        && (limits.hidesBoundariesOf(partition)
+                                || (!log.isHot(target.fetchOffset())
+                                        && !log.isPrepared(wanted(target, view, log, limits), target.readAhead())))) {
                     return true;
                 }
             }
@@ -115,7 +117,7 @@ final class FetchPlan {
         }
         LogSnapshot log = view.openLog();
         if (isEvicted(target, partition, log, limits)) {
-            return readEvicted(target, partition, view, limits, taken);
+            return readVisible(target, partition, view, limits, taken);
         }
         int preferred = preferredReadReplica(target, partition, view, limits);
         if (preferred != ReadReplicaSelector.NONE) {
@@ -127,7 +129,7 @@ final class FetchPlan {
         }
         return divergence instanceof EpochDivergence.Diverges diverges
                 ? found(target, view, limits, diverges.end(), null, false, ReadReplicaSelector.NONE)
-                : read(target, partition, view, limits, taken);
+                : readVisible(target, partition, view, limits, taken);
     }
 
     /** Only a leader redirects consumers, and only up to the high watermark, which in-sync followers have. */
@@ -168,25 +170,50 @@ final class FetchPlan {
                 null,
                 false,
                 ReadReplicaSelector.NONE,
-                evicted);
+                evicted == null ? null : Unpooled.wrappedBuffer(evicted.snapshot()));
+    }
+
+    private static PartitionFetchResult readVisible(
+            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+        if (!limits.hidesBoundariesOf(partition)) {
+            return read(target, partition, view, limits, taken, target.fetchOffset());
+        }
+        try {
+            return new BoundaryFilter(
+                            offset -> read(target, partition, view, limits, taken, offset),
+                            visibleEnd(view, view.openLog(), limits))
+                    .read(target.fetchOffset());
+        } catch (IOException | RuntimeException e) {
+            return unreadable(target, partition, limits, e);
+        }
     }
 
     private static PartitionFetchResult read(
-            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+            CachedPartition target,
+            Partition partition,
+            PartitionView view,
+            FetchLimits limits,
+            long taken,
+            long offset) {
         LogSnapshot log = view.openLog();
+        if (!limits.forReplica() && partition.isEvicted(log, offset)) {
+            return readEvicted(target, partition, view, limits, taken, offset);
+        }
         long upperBound = visibleEnd(view, log, limits);
-        boolean readable = target.fetchOffset() < upperBound;
+        boolean readable = offset < upperBound;
         int room = (int) Math.max(0, Math.min(target.maxBytes(), limits.maxBytes() - taken));
         boolean noRoom = room == 0 && (taken > 0 || limits.forReplica());
         if (!readable || noRoom || limits.throttled().test(partition)) {
             return found(target, view, limits, null, null, readable, ReadReplicaSelector.NONE);
         }
         try {
-            ReadResult found = log.readPrepared(wanted(target, view, log, limits), target.readAhead(), room);
+            ReadResult found = offset != target.fetchOffset()
+                    ? null
+                    : log.readPrepared(wanted(target, view, log, limits), target.readAhead(), room);
             if (found == null) {
                 found = limits.visibility() == FetchVisibility.COMMITTED_CONSUMER
-                        ? log.readCommitted(target.fetchOffset(), upperBound, room, taken == 0)
-                        : log.read(target.fetchOffset(), upperBound, room, taken == 0);
+                        ? log.readCommitted(offset, upperBound, room, taken == 0)
+                        : log.read(offset, upperBound, room, taken == 0);
             }
             return found instanceof FetchSlice slice
                     ? found(
@@ -215,19 +242,19 @@ final class FetchPlan {
 
     /** Returns no records until they are downloaded, so that the fetch's other partitions do not wait. */
     private static PartitionFetchResult readEvicted(
-            CachedPartition target, Partition partition, PartitionView view, FetchLimits limits, long taken) {
+            CachedPartition target,
+            Partition partition,
+            PartitionView view,
+            FetchLimits limits,
+            long taken,
+            long offset) {
         int room = (int) Math.max(0, Math.min(target.maxBytes(), limits.maxBytes() - taken));
         if (room == 0 && taken > 0) {
             return found(target, view, limits, null, null, true, ReadReplicaSelector.NONE);
         }
         RemoteRead read = partition
                 .remote()
-                .read(
-                        partition,
-                        target.fetchOffset(),
-                        room,
-                        taken == 0,
-                        limits.visibility() == FetchVisibility.COMMITTED_CONSUMER);
+                .read(partition, offset, room, taken == 0, limits.visibility() == FetchVisibility.COMMITTED_CONSUMER);
         if (read instanceof RemoteRead.Found cached) {
             return found(
                     target,

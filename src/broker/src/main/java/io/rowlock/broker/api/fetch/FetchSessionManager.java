@@ -78,7 +78,12 @@ final class FetchSessionManager {
         boolean byTopicId = context.apiVersion() >= TOPIC_ID_VERSION;
         int most = Math.min(request.maxBytes(), maxBytes);
         FetchLimits limits = new FetchLimits(
-                Math.max(0, Math.min(request.minBytes(), most)), most, reader, throttled, replicaSelector);
+                Math.max(0, Math.min(request.minBytes(), most)),
+                most,
+                reader,
+                throttled,
+                replicaSelector,
+                context.apiVersion() <= BoundaryFilter.LAST_VERSION);
         switch (request.sessionEpoch()) {
             case EPOCH_OF_NEW_SESSION -> startSession(context, request, limits, fetches, byTopicId, reply);
             case EPOCH_WITHOUT_SESSION -> {

@@ -1,7 +1,6 @@
 package io.rowlock.broker.api.fetch;
 
-import io.netty.buffer.Unpooled;
-import io.rowlock.broker.partition.remote.EvictedProducers;
+import io.netty.buffer.ByteBuf;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.transaction.AbortedTransaction;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param noRoom whether records exist that did not fit into the response
  * @param preferredReadReplica the node that the consumer should use instead (KIP-392), or
  *     {@link ReadReplicaSelector#NONE}
- * @param evictedProducers for a follower that must restart its log, sent in place of records; or null
+ * @param substitute heap bytes that are sent in place of a slice, such as the evicted producers for a follower that must restart its log; or null
  */
 record PartitionFetchResult(
         CachedPartition target,
@@ -32,10 +31,24 @@ record PartitionFetchResult(
         @Nullable FetchSlice slice,
         boolean noRoom,
         int preferredReadReplica,
-        @Nullable EvictedProducers evictedProducers) {
+        @Nullable ByteBuf substitute) {
 
     static PartitionFetchResult failed(CachedPartition target, ErrorCode error) {
         return new PartitionFetchResult(target, error, -1, -1, -1, null, null, false, ReadReplicaSelector.NONE, null);
+    }
+
+    PartitionFetchResult with(@Nullable FetchSlice otherSlice, @Nullable ByteBuf otherSubstitute) {
+        return new PartitionFetchResult(
+                target,
+                error,
+                highWatermark,
+                lastStableOffset,
+                logStartOffset,
+                diverging,
+                otherSlice,
+                noRoom,
+                preferredReadReplica,
+                otherSubstitute);
     }
 
     /** Whether to respond immediately, without waiting for records. */
@@ -55,7 +68,7 @@ record PartitionFetchResult(
 
     /** The bytes that count towards the fetch's minimum. */
     long availableBytes() {
-        return slice == null ? 0 : Math.max(slice.available(), bytes());
+        return slice == null ? bytes() : Math.max(slice.available(), bytes());
     }
 
     int bytes() {
@@ -63,8 +76,8 @@ record PartitionFetchResult(
     }
 
     Records records() {
-        if (evictedProducers != null) {
-            return new BufferRecords(Unpooled.wrappedBuffer(evictedProducers.snapshot()));
+        if (substitute != null) {
+            return new BufferRecords(substitute);
         }
         return slice == null ? BufferRecords.EMPTY : slice.records();
     }

@@ -64,7 +64,7 @@ class FollowerAcksTest {
         CachedPartition target = interest.add(TOPIC, "", 0);
         target.update(asked);
         target.resolve(sim.partitions(), Access.UNRESTRICTED);
-        FetchLimits limits = new FetchLimits(0, 1_000, FetchVisibility.REPLICA, any -> false, null);
+        FetchLimits limits = new FetchLimits(0, 1_000, FetchVisibility.REPLICA, any -> false, null, false);
         return FetchPlan.of(List.of(target), limits).results().get(0).error();
     }
 

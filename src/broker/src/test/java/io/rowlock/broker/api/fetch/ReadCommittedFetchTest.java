@@ -63,7 +63,7 @@ class ReadCommittedFetchTest {
     }
 
     private FetchResponse.PartitionData fetch(FetchVisibility visibility) {
-        FetchLimits limits = new FetchLimits(1, 1000, visibility, any -> false, null);
+        FetchLimits limits = new FetchLimits(1, 1000, visibility, any -> false, null, false);
         FetchPlan plan = FetchPlan.of(session.pending(), limits);
         FetchResponse response = FetchResponseBuilder.incremental(1, limits, session, plan);
         plan.release();
