@@ -405,6 +405,7 @@ public final class Broker {
     }
 
     private void report(AlertSink alerts) {
+        partitionServices.report(alerts);
         features.forEach(feature -> feature.report(alerts));
     }
 

@@ -21,6 +21,9 @@ public enum AlertKind {
     UNDER_REPLICATED_PARTITIONS(
             Severity.WARNING, "Start or repair the nodes of those replicas, or wait until they have caught up."),
     LONG_TRANSACTION(Severity.WARNING, "Find it with rowlock transaction list. Stop its producer, or abort it."),
+    COMPACTION_FAILING(Severity.WARNING, "See docs/manage/troubleshooting-partitions.md."),
+    DEAD_LETTERS_FAILING(
+            Severity.WARNING, "Fix the cause, and the group continues. See docs/develop/queue-delivery.md."),
     CERTIFICATE_EXPIRING(Severity.WARNING, "Renew it. See docs/security/tls.md."),
     OUTBOX_FAILING(Severity.WARNING, "Check that database and the source's settings. The relay retries by itself."),
     OUTBOX_DELAYED(Severity.WARNING, "Query rowlock.v_outbox_backlog in that database for the blocked partitions."),

@@ -1,5 +1,7 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -219,5 +221,10 @@ public final class PartitionServices {
         progressReporter.stop();
         recoveryReporter.stop();
         return partitions.close(brokerEpoch);
+    }
+
+    public void report(AlertSink alerts) {
+        cleaner.forEachFailure((key, reason) -> alerts.report(
+                AlertKind.COMPACTION_FAILING, key.topic(), "Cannot compact partition " + key + ": " + reason));
     }
 }

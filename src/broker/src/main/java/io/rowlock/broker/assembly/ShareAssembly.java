@@ -1,5 +1,7 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.group.share.ShareGroupApis;
 import io.rowlock.broker.api.offsets.ListOffsetsHandler;
 import io.rowlock.broker.api.sharefetch.ShareApis;
@@ -19,6 +21,7 @@ import java.util.concurrent.Executor;
 /** Share groups, their share-partitions and their dead letters. */
 public final class ShareAssembly implements FeatureAssembly {
 
+    private final DeadLetterWriter deadLetters;
     private final BrokerContext node;
     private final GroupCoordinator groups;
     private final ShareApis shareApis;
@@ -31,7 +34,7 @@ public final class ShareAssembly implements FeatureAssembly {
         // The coordinator of a share group computes its lag.
         node.peers().serve(ApiKey.LIST_OFFSETS, new ListOffsetsHandler(node.partitions(), readers).peerService());
         node.peers().serve(ApiKey.DEAD_LETTER_APPEND, new DeadLetterAppendService(node.partitions(), node.clock()));
-        DeadLetterWriter deadLetters = new DeadLetterWriter(new DeadLetterWriter.Environment(
+        this.deadLetters = new DeadLetterWriter(new DeadLetterWriter.Environment(
                 node::image,
                 node.partitionServices()::settingsOf,
                 (name, configs) -> autoCreation.createMissing(List.of(name), configs, node.image()),
@@ -64,5 +67,10 @@ public final class ShareAssembly implements FeatureAssembly {
     @Override
     public void read(MetricSink sink) {
         shareApis.read(sink);
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        deadLetters.forEachFailure((topic, message) -> alerts.report(AlertKind.DEAD_LETTERS_FAILING, topic, message));
     }
 }

@@ -14,6 +14,7 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.InternalBatch;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.share.records.DeadLetter;
 import io.rowlock.net.BoundedLog;
@@ -30,8 +31,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -71,6 +74,14 @@ public final class DeadLetterWriter {
     private record Job(
             String groupId, GroupSettings.DeadLetters settings, Partition source, List<DeadLetter> letters) {}
 
+    /** A share-partition that still waits has retried within this time. */
+    private static final long FAILURE_AGE_MAX_NANOS = Duration.ofMinutes(1).toNanos();
+
+    private record Failure(String groupId, String message, long atNanos) {}
+
+    /** The last failure for each source partition. */
+    private final Map<PartitionKey, Failure> failing = new ConcurrentHashMap<>();
+
     private final Environment environment;
     private final BoundedLog log;
     private final LongAdder written = new LongAdder();
@@ -99,15 +110,20 @@ public final class DeadLetterWriter {
         }
         Job job = new Job(groupId, settings, source, letters);
         return Stages.call(() -> topic(settings).thenComposeAsync(topic -> send(job, topic), environment.readers()))
+                .thenApply(count -> {
+                    failing.computeIfPresent(
+                            source.key(), (key, last) -> last.groupId().equals(groupId) ? null : last);
+                    return count;
+                })
                 .exceptionally(failure -> {
                     failures.increment();
-                    log.log(
-                            System.Logger.Level.WARNING,
-                            () -> "Share group " + groupId + " cannot write to its dead-letter topic "
-                                    + settings.topic()
-                                    + ", and cannot get past offset "
-                                    + letters.get(0).offset() + " of " + source
-                                    + ": " + OutageLogger.reason(failure));
+                    String message = "Share group " + groupId + " cannot write to its dead-letter topic "
+                            + settings.topic() + ", and cannot get past offset "
+                            + letters.get(0).offset() + " of " + source + ": " + OutageLogger.reason(failure);
+                    failing.put(
+                            source.key(),
+                            new Failure(groupId, message, environment.clock().monotonicNanos()));
+                    log.log(System.Logger.Level.WARNING, () -> message);
                     return 0;
                 });
     }
@@ -206,5 +222,12 @@ public final class DeadLetterWriter {
     public void read(MetricSink sink) {
         sink.value(BrokerMetrics.SHARE_DEAD_LETTERS, written.sum());
         sink.value(BrokerMetrics.SHARE_DEAD_LETTER_FAILURES, failures.sum());
+    }
+
+    /** Passes the source topic and the message of each write that keeps failing. */
+    public void forEachFailure(BiConsumer<String, String> action) {
+        failing.values()
+                .removeIf(failure -> environment.clock().monotonicNanos() - failure.atNanos() > FAILURE_AGE_MAX_NANOS);
+        failing.forEach((key, failure) -> action.accept(key.topic(), failure.message()));
     }
 }

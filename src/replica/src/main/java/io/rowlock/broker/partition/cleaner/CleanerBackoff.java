@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -30,7 +31,7 @@ final class CleanerBackoff {
     private final Map<PartitionKey, Failure> failures = new ConcurrentHashMap<>();
 
     /** @param corrupt whether the log is corrupt, so that no setting helps */
-    private record Failure(Duration pause, long sinceNanos, boolean permanent, boolean corrupt) {}
+    private record Failure(Duration pause, long sinceNanos, boolean permanent, boolean corrupt, String reason) {}
 
     /** @param firstPause the backoff after the first failure; every backoff is kept between 1 second and 10 minutes */
     CleanerBackoff(Clock clock, Supplier<Duration> firstPause) {
@@ -60,8 +61,8 @@ final class CleanerBackoff {
         Duration pause = before == null
                 ? bounded(firstPause.get())
                 : bounded(before.pause().multipliedBy(2));
-        failures.put(key, new Failure(pause, clock.monotonicNanos(), permanent, corrupt));
         String reason = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+        failures.put(key, new Failure(pause, clock.monotonicNanos(), permanent, corrupt, reason));
         if (permanent) {
             LOG.log(
                     System.Logger.Level.ERROR,
@@ -101,6 +102,10 @@ final class CleanerBackoff {
      */
     void settingsChanged() {
         failures.values().removeIf(failure -> failure.permanent() && !failure.corrupt());
+    }
+
+    void forEachReason(BiConsumer<PartitionKey, String> action) {
+        failures.forEach((key, failure) -> action.accept(key, failure.reason()));
     }
 
     boolean isEmpty() {

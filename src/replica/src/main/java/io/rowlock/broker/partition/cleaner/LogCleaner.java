@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -294,5 +295,10 @@ public final class LogCleaner implements CompactionJob.Cleaner {
 
     private static long stableEnd(Partition partition) {
         return Math.min(partition.view().lastStableOffset(), partition.remote().compactableEnd(partition));
+    }
+
+    /** Passes each partition whose last compaction failed, with the reason. */
+    public void forEachFailure(BiConsumer<PartitionKey, String> action) {
+        failureBackoff.forEachReason(action);
     }
 }
