@@ -150,10 +150,10 @@ public final class Links {
     }
 
     /** Like {@link #promote}, but without the source. Records that were not copied yet are lost. */
-    public static void failOver(
+    public static List<LinkFinding> failOver(
             AdminSession session, String name, List<String> topics, Duration limit, Consumer<List<String>> progress) {
         AlterLinkRequest request = request(LinkOperation.FAILOVER, name).setTopics(topics);
-        repeat(session, request, "fail over the link " + name, limit, progress);
+        return repeat(session, request, "fail over the link " + name, limit, progress);
     }
 
     /** Returns the latest findings. Only the attempt that verifies a promotion has them, and it need not be the last. */

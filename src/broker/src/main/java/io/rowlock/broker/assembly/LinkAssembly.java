@@ -119,7 +119,7 @@ public final class LinkAssembly implements FeatureAssembly {
     /** Call it once, after the group coordinator has started. */
     public void start(LinkPorts ports) {
         List<MetadataCopier> copiers = new ArrayList<>(ports.copiers());
-        copiers.add(new AclCopier(node.stores().metadata(), node::image));
+        copiers.add(new AclCopier(node.stores().metadata(), node::image, node.clock()::wallMillis));
         LinkEnvironment environment = new LinkEnvironment(
                 node.id(),
                 node::image,
@@ -135,7 +135,7 @@ public final class LinkAssembly implements FeatureAssembly {
                 node.clock(),
                 node.scheduler(),
                 node.random(),
-                new LinkPorts(ports.networks(), ports.reports(), copiers));
+                new LinkPorts(ports.networks(), ports.reports(), copiers, ports.keys()));
         LinkCoordinator coordinator = new LinkCoordinator(environment);
         LinkedPartitions partitions = new LinkedPartitions(environment);
         running = new Running(partitions, coordinator, new LinkRequests(environment, coordinator));

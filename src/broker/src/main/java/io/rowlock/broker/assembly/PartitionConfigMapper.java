@@ -17,6 +17,7 @@ import io.rowlock.ports.schema.RecordSchemas;
 import io.rowlock.protocol.record.RecordBatchValidator;
 import io.rowlock.protocol.record.RecordContentValidator;
 import io.rowlock.protocol.record.TimestampBounds;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,17 +54,21 @@ final class PartitionConfigMapper {
                 compaction(settings),
                 LinkedTopic.of(topic.configs()),
                 LinkedTopic.isSealed(topic.configs()),
-                remote(settings, LinkedTopic.isLinked(topic.configs())));
+                remote(settings, topic.configs()));
     }
 
-    /** A linked topic is tiered only after its promotion, because its log start follows the source's. */
-    private static RemoteConfig remote(TopicSettings settings, boolean linked) {
+    /** A linked topic evicts nothing, because its log start follows the source's. After a failback, it still serves what it had evicted. */
+    private static RemoteConfig remote(TopicSettings settings, Map<String, String> configs) {
+        boolean linked = LinkedTopic.isLinked(configs);
         TieringSettings tiering = settings.tiering();
         return new RemoteConfig(
-                tiering.enabled() && !linked,
+                tiering.enabled() && (!linked || LinkedTopic.failbackMillis(configs) >= 0),
                 tiering.copyDisabled(),
                 new RetentionConfig(
-                        true, tiering.localRetentionMs(), tiering.localRetentionBytes(), settings.fileDeleteDelayMs()),
+                        !linked,
+                        tiering.localRetentionMs(),
+                        tiering.localRetentionBytes(),
+                        settings.fileDeleteDelayMs()),
                 tiering.continuesInOutage());
     }
 

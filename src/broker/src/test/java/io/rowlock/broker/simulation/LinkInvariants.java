@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.cluster.loss.SkippedRecords;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
@@ -79,12 +80,27 @@ final class LinkInvariants {
         if (original.histories().stream().noneMatch(history -> isCopyOf(copy, history))) {
             throw violation("partition " + index + " is no history of the source: " + copy);
         }
+        checkSkipIsReported(index, log, copy);
         for (RecordBatch batch : copy.local()) {
             Records.forEach(batch, (offset, value) -> {
                 if (!batch.isControl() && !value.startsWith(LOCAL_PREFIX)) {
                     throw violation("partition " + index + " has copied offset " + offset + " after its promotion");
                 }
             });
+        }
+    }
+
+    /** Invariant 17. A restored store may lack the report, and lists its own loss instead. */
+    private void checkSkipIsReported(int index, LogSnapshot log, Copy copy) {
+        if (log.startOffset() > 0
+                && copy.start() > log.startOffset()
+                && cluster.world.events.of("stores put back") == 0) {
+            cluster.world.events.count("skips reported");
+            if (SkippedRecords.of(cluster.image(), SimSource.LINK).stream()
+                    .noneMatch(loss -> loss.message().contains("topic-" + index))) {
+                throw new ClientHistory.Violation(
+                        17, "partition " + index + " has skipped to " + copy.start() + " without a report");
+            }
         }
     }
 

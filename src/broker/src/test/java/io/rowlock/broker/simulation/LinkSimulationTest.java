@@ -31,6 +31,7 @@ class LinkSimulationTest {
                 "batches copied",
                 "promotions",
                 "failovers",
+                "skips reported",
                 "truncations in the source",
                 "deletions in the source",
                 "brokers of the source cut off",
@@ -63,5 +64,14 @@ class LinkSimulationTest {
                 "if (found != null) {",
                 "if (found != null) { boundary = found; return null; } else if (false) {");
         simulation.assertFinds("producers outlive the boundary", "io.rowlock", change, LinkInvariants.RULE, 0);
+    }
+
+    @Test
+    @SafetyTier
+    void findsRecordsThatAreSkippedWithoutAReport() throws Exception {
+        simulation.assertFinds(
+                "a skip is silent",
+                new Change("link.copy.PartitionCopy", "reportAndSkipTo(resumeAt)", "skipTo(resumeAt)"),
+                17);
     }
 }

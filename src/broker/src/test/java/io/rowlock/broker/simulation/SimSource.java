@@ -46,6 +46,8 @@ final class SimSource {
     /** Whether it is Kafka 2.4. Set it before {@link #link}. */
     boolean isOld;
 
+    int metadataVersionMax = 12;
+
     private final SimCluster cluster;
     private final SimRandom random;
     private final Map<String, List<SimSourceLog>> topics = new TreeMap<>();

@@ -153,7 +153,7 @@ final class SimSourceBroker {
     private ApiVersionsResponse versions() {
         Map<ApiKey, Integer> highest = new TreeMap<>(Map.of(
                 ApiKey.FETCH, source.isOld ? 11 : 16,
-                ApiKey.METADATA, source.isOld ? 9 : 12,
+                ApiKey.METADATA, source.isOld ? 9 : source.metadataVersionMax,
                 ApiKey.OFFSET_FETCH, source.isOld ? 6 : 9,
                 ApiKey.LIST_OFFSETS, 5,
                 ApiKey.OFFSET_FOR_LEADER_EPOCH, 3,

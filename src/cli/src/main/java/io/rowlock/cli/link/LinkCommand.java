@@ -182,7 +182,7 @@ public final class LinkCommand extends ClientCommand {
                     Links.describe(session, name),
                     terminal,
                     "Give up all records that are not copied yet, abort open transactions, and make the topics writable?");
-            Links.failOver(session, name, promotion.topics, limit, new WaitingNotes(terminal));
+            note(Links.failOver(session, name, promotion.topics, limit, new WaitingNotes(terminal)));
             DescribedLink link = Links.describe(session, name);
             List<DescribedTopic> topics = promotion.selectedIn(link);
             output().details(LinkRows.promotion(link, topics));

@@ -35,6 +35,10 @@ final class CopiedOffsets {
             callback.accept(ErrorCode.INVALID_GROUP_ID);
             return;
         }
+        if (group.share()) {
+            new CopiedShareOffsets(new ShareOffsets(coordinator), image, group).store(callback);
+            return;
+        }
         List<OffsetCommit> offsets = group.offsets().stream()
                 .map(offset -> new OffsetCommit(
                         new OffsetKey(groupId, offset.topicId(), offset.index()),

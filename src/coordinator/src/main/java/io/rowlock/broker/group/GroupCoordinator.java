@@ -365,7 +365,7 @@ public final class GroupCoordinator {
      *   <li>NON_EMPTY_GROUP: the group has members, or has committed locally in one of these topics. Commits from before a topic's
      *       failback do not count, and are replaced.
      *   <li>NOT_CONTROLLER: one of the partitions has an offset that was read later. A retry needs a new read.
-     *   <li>GROUP_ID_NOT_FOUND: a share group has this id.
+     *   <li>GROUP_ID_NOT_FOUND: only one of the two groups with this id is a share group.
      *   <li>INVALID_GROUP_ID: the id is too long.
      * </ul>
      */

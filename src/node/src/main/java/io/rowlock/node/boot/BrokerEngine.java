@@ -104,7 +104,8 @@ public class BrokerEngine implements Engine {
         started.startLinks(new LinkPorts(
                 new SecuredSourceNetworks(context.vertx(), clock),
                 linkReports,
-                List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock))));
+                List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock)),
+                settings.linkKeys()));
         broker = started;
     }
 

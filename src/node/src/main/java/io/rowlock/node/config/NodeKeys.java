@@ -9,6 +9,7 @@ import static io.rowlock.node.config.ValueParser.wholeNumber;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
+import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.SaslMechanism;
@@ -224,6 +225,17 @@ public final class NodeKeys {
             "24h",
             duration(Duration.ofSeconds(1), Duration.ofDays(3_650)),
             "How long an earlier backup stays in the bucket, from 1s to 3650d.");
+    public static final NodeKey<String> LINK_KEY = new NodeKey<>(
+            LinkKeys.SETTING,
+            "",
+            ValueParser::secretKey,
+            "The key that encrypts the credentials of links: 32 to 1,024 random characters, the same on all nodes."
+                    + " If unset, PostgreSQL and the bucket have them as plain text.");
+    public static final NodeKey<String> LINK_PREVIOUS_KEY = new NodeKey<>(
+            "rowlock.link.previous-secret-key",
+            "",
+            ValueParser::secretKey,
+            "The former key, while you replace it. It only decrypts.");
     public static final NodeKey<String> DATABASE_URL = new NodeKey<>(
             "quarkus.datasource.jdbc.url",
             "",
@@ -352,6 +364,8 @@ public final class NodeKeys {
             BUCKET_SECRET_KEY,
             BACKUP_INTERVAL,
             BACKUP_RETENTION,
+            LINK_KEY,
+            LINK_PREVIOUS_KEY,
             DATABASE_URL,
             DATABASE_USERNAME,
             DATABASE_PASSWORD,

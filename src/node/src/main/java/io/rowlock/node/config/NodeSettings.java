@@ -2,6 +2,7 @@ package io.rowlock.node.config;
 
 import io.rowlock.broker.cluster.feature.FeatureUpgrade;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.InitialUser;
@@ -58,6 +59,7 @@ public record NodeSettings(
         BrokerSettings broker,
         @Nullable InitialUser administrator,
         List<SourceSettings> outboxSources,
+        LinkKeys linkKeys,
         HttpSettings http,
         @Nullable OidcSettings oidc,
         List<PemKeyStore> pemKeyStores,
@@ -119,6 +121,9 @@ public record NodeSettings(
                 broker,
                 administrator,
                 OutboxSources.read(config),
+                new LinkKeys(
+                        NodeKeys.LINK_KEY.find(config).orElse(null),
+                        NodeKeys.LINK_PREVIOUS_KEY.find(config).orElse(null)),
                 HttpSettingsParser.parse(config, listeners),
                 OidcValues.read(config, warnings),
                 PemKeyStore.readAll(config),

@@ -2,6 +2,7 @@ package io.rowlock.node.config;
 
 import io.rowlock.node.config.NodeKey.Parser;
 import io.rowlock.ports.settings.InvalidConfigException;
+import io.rowlock.ports.settings.SettingText;
 import io.rowlock.store.database.DatabaseUrl;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
@@ -176,5 +177,15 @@ public final class ValueParser {
             }
         });
         return shown.toString();
+    }
+
+    /** Ignores a line break at the end, which a key from a file has on some nodes only. The message does not quote the value. */
+    static String secretKey(String key, String value) {
+        String secret = SettingText.strip(value);
+        if (secret.length() < 32 || secret.length() > 1_024) {
+            throw new InvalidConfigException(key
+                    + " is invalid: write 32 to 1,024 random characters, such as the output of openssl rand -hex 32.");
+        }
+        return secret;
     }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,8 +42,10 @@ public final class AclCopier implements MetadataCopier {
 
     private final MetadataStore store;
     private final Supplier<MetadataImage> image;
+    private final LongSupplier wallMillis;
 
-    public AclCopier(MetadataStore store, Supplier<MetadataImage> image) {
+    public AclCopier(MetadataStore store, Supplier<MetadataImage> image, LongSupplier wallMillis) {
+        this.wallMillis = wallMillis;
         this.store = store;
         this.image = image;
     }
@@ -157,13 +160,24 @@ public final class AclCopier implements MetadataCopier {
                         selection.copied().stream().filter(acl -> !hasMoved.test(acl) || limits(acl, newAllows)),
                         copies.in(AclSet.in(now)).stream()
                                 .filter(acl -> hasMoved.test(acl) || protectsOrphan(acl, scope)))
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        RemovedDenies denies = new RemovedDenies(link.name(), wallMillis.getAsLong());
+        denies.protecting(now, scope.orphans()).forEach(wanted::add);
         if (copies.areCurrent(AclSet.in(now), wanted)) {
             return CompletableFuture.completedFuture(null);
         }
-        return store.updateEntries(entries -> isStillCopying(entries, link)
-                        ? copies.replace(entries, wanted)
-                        : new AclRules.Result(ErrorCode.NONE, null, List.of()))
+        return store.updateEntries(entries -> {
+                    if (!isStillCopying(entries, link)) {
+                        return new AclRules.Result(ErrorCode.NONE, null, List.of());
+                    }
+                    AclRules.Result result = copies.replace(entries, wanted);
+                    denies.add(
+                            entries,
+                            result.acls().stream()
+                                    .filter(acl -> !wanted.contains(acl))
+                                    .toList());
+                    return result;
+                })
                 .thenAccept(committed -> report(link, wanted, committed.result()));
     }
 

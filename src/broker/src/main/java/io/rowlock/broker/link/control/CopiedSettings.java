@@ -159,6 +159,10 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         Map<String, String> next = LinkedTopic.settingsOf(configs);
         next.keySet().retainAll(LinkedTopic.LOCAL_SETTINGS);
         next.putAll(values);
+        if (LinkedTopic.failbackMillis(configs) >= 0 && TieringConfigs.isEnabled(configs)) {
+            // Only the bucket has the topic's older records.
+            next.put(TieringConfigs.ENABLE.name(), "true");
+        }
         return LinkedTopic.withSettings(configs, next);
     }
 }

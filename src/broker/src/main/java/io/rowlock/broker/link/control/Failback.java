@@ -1,16 +1,14 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.link.source.LinkClient;
-import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceRequest;
 import io.rowlock.broker.link.spi.LinkEnvironment;
-import io.rowlock.ports.async.Stages;
-import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
@@ -20,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -33,22 +30,15 @@ import org.jspecify.annotations.Nullable;
  */
 record Failback(LinkEnvironment node, LinkClient client) {
 
-    /** Reads where the source's topics came from. Only Rowlock knows that, and only a user with Describe on its cluster may ask. */
+    /** Reads where the source's topics came from. Only Rowlock knows that, and only a user with Describe on its cluster may read it. */
     CompletionStage<Map<String, TopicOrigin>> origins(List<String> topics) {
         if (topics.isEmpty()) {
             return CompletableFuture.completedFuture(Map.of());
         }
         DescribeLinksRequest request = new DescribeLinksRequest().setOriginsOf(topics);
         return client.source()
-                .sendToAny(SourceRequest.of(request, 0, 0, DescribeLinksResponse.class))
-                .exceptionally(failure -> {
-                    if (Stages.cause(failure) instanceof LinkException e
-                            && e.error() == ErrorCode.UNSUPPORTED_VERSION) {
-                        return new DescribeLinksResponse();
-                    }
-                    throw new CompletionException(Stages.cause(failure));
-                })
-                .thenApply(response -> response.origins().stream()
+                .sendIfSupported(SourceRequest.of(request, 0, 0, DescribeLinksResponse.class))
+                .thenApply(response -> response.orElseGet(DescribeLinksResponse::new).origins().stream()
                         .collect(Collectors.toMap(TopicOrigin::name, origin -> origin, (first, second) -> first)));
     }
 
@@ -72,13 +62,13 @@ record Failback(LinkEnvironment node, LinkClient client) {
         return Progress.read(node, List.of(local)).thenApply(progress -> obstacle(local, origin, progress));
     }
 
-    private static Optional<LinkFinding> obstacle(TopicInfo local, TopicOrigin origin, Progress progress) {
+    private Optional<LinkFinding> obstacle(TopicInfo local, TopicOrigin origin, Progress progress) {
         String subject = Findings.topic(local.name());
-        if (TieringConfigs.isEnabled(local.configs())) {
-            return Optional.of(
-                    Findings.blocking(
-                            subject,
-                            "a link cannot take over a tiered topic. Save the records that the source lacks, and delete it. The link then copies it again"));
+        if (TieringConfigs.isEnabled(local.configs()) && !node.isEnabled(Feature.RECOVERY)) {
+            return Optional.of(Findings.blocking(
+                    subject,
+                    "the failback of a tiered topic needs the feature " + Feature.RECOVERY.featureName()
+                            + ". Finish the upgrade of all nodes"));
         }
         if (!progress.all(local, any -> true)) {
             return Optional.of(

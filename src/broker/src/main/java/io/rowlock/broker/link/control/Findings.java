@@ -1,5 +1,7 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.loss.SkippedRecords;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceGroups;
@@ -9,6 +11,7 @@ import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the findings of a check, which are also the problems of a running link. */
@@ -20,10 +23,21 @@ final class Findings {
     private static final System.Logger LOG = System.getLogger(Findings.class.getName());
     private static final String PROMOTED = "promoted topic ";
 
+    private static final String UNCOPIED = "uncopied ";
+
     private Findings() {}
 
     static LinkFinding blocking(String subject, String message) {
         return note(subject, message).setBlocking(true);
+    }
+
+    /** A problem that does not hold back a promotion, because waiting would not solve it. */
+    static LinkFinding uncopied(String subject, String message) {
+        return blocking(UNCOPIED + subject, message);
+    }
+
+    static boolean isUncopied(LinkFinding finding) {
+        return finding.subject().startsWith(UNCOPIED);
     }
 
     static LinkFinding note(String subject, String message) {
@@ -46,7 +60,7 @@ final class Findings {
                     && (topics == null
                             || topics.contains(subject.substring(topic("").length())));
         }
-        return finding.blocking() && !subject.startsWith(PROMOTED);
+        return finding.blocking() && !subject.startsWith(PROMOTED) && !isUncopied(finding);
     }
 
     /** The message for a failed stage. Logs a failure that is a bug. */
@@ -76,12 +90,27 @@ final class Findings {
     static List<LinkFinding> ofGroups(SourceGroups.Reading groups) {
         List<LinkFinding> findings = new ArrayList<>();
         groups.failed().forEach((group, cause) -> findings.add(blocking(group(group), cause)));
-        groups.shareGroups()
-                .forEach(
-                        group -> findings.add(
-                                note(
-                                        group(group),
-                                        "the progress of a share group is not copied. Let it finish in the source, and set its start offsets here")));
+        groups.named().stream()
+                .filter(group ->
+                        !groups.offsets().containsKey(group) && !groups.failed().containsKey(group))
+                .forEach(group -> findings.add(note(group(group), "it has no offsets in the source. Check its name")));
         return findings;
+    }
+
+    static CompletionStage<List<LinkFinding>> ofHiddenGroups(SourceGroups groups) {
+        return groups.mayHideGroups()
+                .thenApply(hides -> hides
+                        ? List.of(
+                                note(
+                                        "groups",
+                                        "the source hides the groups that the link's user may not describe, and they are not copied. Name each group, or grant Describe on the cluster"))
+                        : List.of());
+    }
+
+    static List<LinkFinding> ofSkippedRecords(MetadataImage image, String link) {
+        return SkippedRecords.of(image, link).stream()
+                .map(loss -> uncopied(
+                        "records", loss.message() + " To accept that, run rowlock doctor --acknowledge " + loss.id()))
+                .toList();
     }
 }

@@ -28,9 +28,6 @@ import java.util.stream.Stream;
 /** Says beforehand what a link cannot carry over. It changes nothing in either cluster. */
 record LinkCheck(LinkEnvironment node, LinkClient client) {
 
-    /** Kafka's value for operations that it has not computed. */
-    private static final int OPERATIONS_OMITTED = Integer.MIN_VALUE;
-
     /** @param topics the selected topics that the source has */
     record Result(String sourceClusterId, List<String> topics, List<LinkFinding> findings) {}
 
@@ -47,7 +44,7 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
             }
         }
         return new MetadataCopier.Scope(
-                client.definition(),
+                client.decrypted(),
                 client.source(),
                 name -> names.contains(name) || client.settings().selects(name),
                 names,
@@ -81,12 +78,8 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
                             () -> client.source()
                                     .metadataOfEachBroker(List.of())
                                     .thenApply(all -> List.of())),
-                    attempt(
-                            "groups",
-                            () -> new SourceGroups(
-                                            client.source(), client.settings().groups())
-                                    .read(null)
-                                    .thenApply(Findings::ofGroups))));
+                    attempt("groups", this::checkGroups),
+                    attempt("groups", () -> Findings.ofHiddenGroups(groups()))));
             for (MetadataCopier copier : node.ports().copiers()) {
                 parts.add(attempt(copier.subject(), () -> copier.check(scope(node.image(), client, source))));
             }
@@ -120,13 +113,34 @@ record LinkCheck(LinkEnvironment node, LinkClient client) {
                         .map(name -> new MetadataRequestTopic().setName(name))
                         .toList());
         return client.source()
-                .sendToAny(SourceRequest.of(request, 8, 12, MetadataResponse.class))
-                .thenApply(response -> response.topics().stream()
-                        .filter(topic -> topic.topicAuthorizedOperations() != OPERATIONS_OMITTED
-                                && (topic.topicAuthorizedOperations() & AclOperation.READ.bit()) == 0)
-                        .map(topic -> String.valueOf(topic.name()))
-                        .map(name -> Findings.blocking(Findings.topic(name), SourceTopics.missingRight(name)))
-                        .toList());
+                .sendIfSupported(SourceRequest.of(request, 8, 12, MetadataResponse.class))
+                .thenApply(
+                        response -> response.map(LinkCheck::missingRights)
+                                .orElseGet(
+                                        () -> List.of(
+                                                Findings.note(
+                                                        "topics",
+                                                        "the source cannot say whether the link's user may read them. The link's status will show that"))));
+    }
+
+    private static List<LinkFinding> missingRights(MetadataResponse response) {
+        return response.topics().stream()
+                .filter(topic -> SourceTopics.denies(topic.topicAuthorizedOperations(), AclOperation.READ))
+                .map(topic -> String.valueOf(topic.name()))
+                .map(name -> Findings.blocking(Findings.topic(name), SourceTopics.missingRight(name)))
+                .toList();
+    }
+
+    private SourceGroups groups() {
+        return new SourceGroups(client.source(), client.settings().groups());
+    }
+
+    private CompletionStage<List<LinkFinding>> checkGroups() {
+        return groups().read(null)
+                .thenCompose(reading -> new GroupSettingsSync(node, client, reading.shareGroups())
+                        .run(true)
+                        .thenApply(ofSettings -> Stream.concat(Findings.ofGroups(reading).stream(), ofSettings.stream())
+                                .toList()));
     }
 
     private static CompletionStage<List<LinkFinding>> attempt(

@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
@@ -18,6 +19,7 @@ import io.rowlock.protocol.message.LinkOffsetsRequest;
 import io.rowlock.protocol.message.LinkOffsetsResponse;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -161,6 +163,17 @@ public final class LinkCoordinator {
 
     public synchronized void report(AlertSink alerts) {
         sessions.forEach((name, session) -> {
+            LinkDefinition link = LinkDefinition.in(node.image()).get(name);
+            if (link != null && !node.ports().keys().protects(link)) {
+                alerts.report(
+                        AlertKind.RISKY_SETTING,
+                        "",
+                        "The credentials of the link " + name
+                                + " are not encrypted with a current key, in PostgreSQL and in backups. "
+                                + Objects.requireNonNullElse(
+                                        session.encryptionFailure(),
+                                        "Set " + LinkKeys.SETTING + " on all nodes, and finish their upgrade."));
+            }
             DescribedLink status = session.lastStatus();
             if (status != null && !status.problems().isEmpty()) {
                 int count = status.problems().size();

@@ -3,8 +3,10 @@ package io.rowlock.broker.link.control;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.link.acl.RemovedDenies;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
+import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.security.acl.CopiedAcls;
 import io.rowlock.ports.async.Stages;
@@ -42,7 +44,7 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
     }
 
     private CompletionStage<LinkCheck.Result> check(LinkDefinition link) {
-        LinkClient client = LinkClient.open(link, node.ports().networks());
+        LinkClient client = node.ports().open(link);
         return new LinkCheck(node, client)
                 .run()
                 .whenComplete((result, failure) -> client.source().close());
@@ -66,7 +68,12 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
                         : Optional.of(LinkException.invalid("a cluster has at most " + LINKS_MAX + " links"));
             }
             // A repeat after a lost response succeeds.
-            return stored.mode() == Mode.RUNNING && stored.settings().equals(wanted.settings())
+            return stored.mode() == Mode.RUNNING
+                            && node.ports()
+                                    .keys()
+                                    .decryptIfPossible(stored)
+                                    .settings()
+                                    .equals(wanted.settings())
                     ? Optional.empty()
                     : Optional.of(new LinkException(
                             ErrorCode.DUPLICATE_RESOURCE,
@@ -90,18 +97,16 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
     private CompletionStage<AlterLinkResponse> checkAndStore(
             LinkDefinition wanted, Function<Map<String, LinkDefinition>, Optional<LinkException>> rejection) {
         return check(wanted)
-                .thenCompose(result -> change(entries -> {
+                .thenCompose(result -> new CredentialEncryption(node)
+                        .prepare(new LinkDefinition(
+                                wanted.name(), wanted.mode(), result.sourceClusterId(), wanted.settings()))
+                        .thenCompose(link -> change(entries -> {
                             Optional<LinkException> rejected = rejection.apply(entries.get(LinkDefinition.STORED));
                             if (rejected.isEmpty()) {
-                                new LinkDefinition(
-                                                wanted.name(),
-                                                wanted.mode(),
-                                                result.sourceClusterId(),
-                                                wanted.settings())
-                                        .storeIn(entries);
+                                link.storeIn(entries);
                             }
                             return rejected;
-                        })
+                        }))
                         .thenCompose(done -> Stages.atMost(
                                 coordinator.session(wanted.name()).pass().toCompletableFuture(),
                                 FIRST_PASS_TIMEOUT,
@@ -113,7 +118,11 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
         return new LinkDefinition(name, Mode.RUNNING, "", Map.of());
     }
 
-    private static LinkDefinition edit(LinkDefinition stored, List<LinkSetting> changes) {
+    private LinkDefinition edit(LinkDefinition encrypted, List<LinkSetting> changes) {
+        if (changes.stream().map(LinkSetting::value).anyMatch(value -> value != null && LinkKeys.isEncrypted(value))) {
+            throw LinkException.invalid("a setting has an encrypted value. Give the credential itself");
+        }
+        LinkDefinition stored = node.ports().keys().decryptIfPossible(encrypted);
         Map<String, String> next = new TreeMap<>(stored.settings());
         changes.forEach(change -> next.compute(change.name(), (name, before) -> change.value()));
         Set<String> given = changes.stream().map(LinkSetting::name).collect(Collectors.toSet());
@@ -170,6 +179,8 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
         return node.updateEntries(entries -> {
             entries.update(LinkDefinition.STORED, Map.of(), Set.of(List.of(name)));
             new CopiedAcls(name).release(entries);
+            RemovedDenies.forget(entries, name);
+            GroupSettingsSync.forget(entries, name);
         });
     }
 

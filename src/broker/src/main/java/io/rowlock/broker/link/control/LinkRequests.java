@@ -1,7 +1,6 @@
 package io.rowlock.broker.link.control;
 
 import io.rowlock.broker.cluster.feature.Feature;
-import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
@@ -66,7 +65,7 @@ public final class LinkRequests {
     }
 
     private boolean isEnabled() {
-        return FeatureLevels.finalizedIn(node.image()).isEnabled(Feature.LINKS);
+        return node.isEnabled(Feature.LINKS);
     }
 
     /** Takes a client's request. Its next request to this node sees the change. */

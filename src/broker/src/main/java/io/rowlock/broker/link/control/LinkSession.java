@@ -4,7 +4,6 @@ import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.OutageLogger;
-import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.ports.async.Stages;
@@ -21,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +46,10 @@ final class LinkSession {
     private final LagTracker lags = new LagTracker();
     private final OutageLogger passes;
     private final OutageLogger reports;
+    private final OutageLogger encryption;
 
     private volatile List<LinkFinding> findings = List.of();
+    private volatile List<LinkFinding> lastProblems = List.of();
     private volatile SourceSync.Copied copied = new SourceSync.Copied(0, -1);
     private volatile @Nullable DescribedLink status;
     private volatile boolean closed;
@@ -62,6 +64,7 @@ final class LinkSession {
         this.name = name;
         this.passes = new OutageLogger(node.clock(), LOG, "Reading the source of link " + name);
         this.reports = new OutageLogger(node.clock(), LOG, "Storing the status of link " + name);
+        this.encryption = new OutageLogger(node.clock(), LOG, "Encrypting the credentials of link " + name);
     }
 
     void start() {
@@ -98,7 +101,7 @@ final class LinkSession {
                 current.client().source().close();
                 sync = null;
             }
-            current = new SourceSync(node, LinkClient.open(link, node.ports().networks()), lags);
+            current = new SourceSync(node, node.ports().open(link), lags);
             sync = current;
         }
         return current;
@@ -142,7 +145,12 @@ final class LinkSession {
         return Stages.call(() -> switch (definition().mode()) {
                     case FAILED_OVER -> CompletableFuture.completedFuture(List.<LinkFinding>of());
                     case PAUSED -> sync().sampleEnds().thenApply(ends -> List.<LinkFinding>of());
-                    case RUNNING, PROMOTED -> inTurn(current -> current.run(null));
+                    case RUNNING, PROMOTED ->
+                        inTurn(current -> current.run(null)).thenApply(found -> {
+                            lastProblems =
+                                    found.stream().filter(LinkFinding::blocking).toList();
+                            return found;
+                        });
                 })
                 .handle((found, failure) -> {
                     if (failure == null) {
@@ -159,20 +167,36 @@ final class LinkSession {
     private void statusLoop() {
         Stages.call(() -> restore().thenCompose(done -> update()))
                 .thenCompose(node.ports().reports()::write)
-                .handle((done, failure) -> {
-                    if (failure == null) {
-                        reports.succeeded();
-                    } else if (!closed) {
-                        reports.failed(failure);
-                    }
-                    return null;
-                })
+                .handle((done, failure) -> log(reports, failure))
+                .thenCompose(stored -> new CredentialEncryption(node).update(definition()))
+                .handle((done, failure) -> log(encryption, failure))
                 .thenCompose(done -> node.pause(STATUS_INTERVAL))
                 .thenRun(() -> {
                     if (!closed) {
                         statusLoop();
                     }
                 });
+    }
+
+    private boolean log(OutageLogger operation, @Nullable Throwable failure) {
+        if (failure == null) {
+            operation.succeeded();
+        } else if (!closed) {
+            operation.failed(failure);
+        }
+        return failure == null;
+    }
+
+    /** Why the credentials are not encrypted although this node has a key, or null. */
+    @Nullable
+    String encryptionFailure() {
+        return encryption.current();
+    }
+
+    /** What the link could not copy when it last reached the source. A failover loses it. */
+    List<LinkFinding> lastProblems() {
+        return Stream.concat(lastProblems.stream(), Findings.ofSkippedRecords(node.image(), name).stream())
+                .toList();
     }
 
     /** Loads the last report before it is replaced. Its ends are all that is known about a source that is gone. */
@@ -205,7 +229,9 @@ final class LinkSession {
         List<LocalTopic> topics = topics();
         lags.retain(topics.stream().map(topic -> topic.info().id()).collect(Collectors.toSet()));
         LinkDefinition link = definition();
-        List<LinkFinding> current = link.mode() == LinkDefinition.Mode.FAILED_OVER ? List.of() : findings;
+        List<LinkFinding> current =
+                new ArrayList<>(link.mode() == LinkDefinition.Mode.FAILED_OVER ? List.of() : findings);
+        current.addAll(Findings.ofSkippedRecords(node.image(), name));
         DescribedLink described =
                 new LinkStatus(link, progress, lags, node.clock().wallMillis()).describe(topics, current, copied);
         status = described;

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourcePartition;
+import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedGroup;
 import io.rowlock.protocol.message.LinkOffsetsRequest.CopiedOffset;
 import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
@@ -14,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -29,7 +31,12 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
      * @param topics those that are being copied, and the promoted ones that the source has not written to since
      * @param ends read after the offsets, and complete
      */
-    static OffsetBarrier of(SourceGroups.Reading reading, long readAtMillis, List<LocalTopic> topics, SourceEnds ends) {
+    static OffsetBarrier of(
+            SourceGroups.Reading reading,
+            long readAtMillis,
+            List<LocalTopic> topics,
+            SourceEnds ends,
+            Consumer<LinkFinding> findings) {
         Map<String, LocalTopic> byName = topics.stream().collect(Collectors.toMap(LocalTopic::name, topic -> topic));
         List<CopiedGroup> groups = new ArrayList<>();
         reading.offsets().forEach((group, committed) -> {
@@ -46,11 +53,19 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
                             .setIndex(each.partition().index())
                             .setOffset(each.offset())
                             .setMetadata(each.metadata()));
+                } else if (end != null) {
+                    findings.accept(Findings.note(
+                            Findings.group(group),
+                            "its offset " + each.offset() + " is not copied, because " + each.partition()
+                                    + " ends before it"));
                 }
             }
             offsets.sort(Comparator.comparing(CopiedOffset::topicId).thenComparingInt(CopiedOffset::index));
             if (!offsets.isEmpty()) {
-                groups.add(new CopiedGroup().setGroupId(group).setOffsets(offsets));
+                groups.add(new CopiedGroup()
+                        .setGroupId(group)
+                        .setShare(reading.shareGroups().contains(group))
+                        .setOffsets(offsets));
             }
         });
         return new OffsetBarrier(readAtMillis, groups, topics, ends);
@@ -124,7 +139,10 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
                     .filter(each -> !isStopped(new PartitionId(each.topicId(), each.index()), progress))
                     .toList();
             if (!offsets.isEmpty()) {
-                released.add(new CopiedGroup().setGroupId(group.groupId()).setOffsets(offsets));
+                released.add(new CopiedGroup()
+                        .setGroupId(group.groupId())
+                        .setShare(group.share())
+                        .setOffsets(offsets));
             }
         }
         return released;

@@ -20,6 +20,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends copied offsets to the coordinators of their groups. One write may run at a time. */
 final class OffsetWriter {
@@ -34,7 +37,14 @@ final class OffsetWriter {
     private static final Set<ErrorCode> FINAL =
             Set.of(ErrorCode.NON_EMPTY_GROUP, ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.INVALID_GROUP_ID);
 
+    /** How long a group counts as running in both clusters after its last commit in the source. */
+    private static final long CONFLICT_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    /** @param changedAtMillis when the source's offsets last changed after the first rejection, or -1 */
+    private record Rejected(CopiedGroup group, long changedAtMillis) {}
+
     private final LinkEnvironment node;
+    private final Map<String, Rejected> rejected = new ConcurrentSkipListMap<>();
     private final Map<String, CopiedGroup> written = new ConcurrentHashMap<>();
     private long refreshedAtMillis;
     private long timeline;
@@ -62,6 +72,10 @@ final class OffsetWriter {
             refreshedAtMillis = readAtMillis;
             timeline = floor;
         }
+        rejected.keySet().retainAll(groups.stream().map(CopiedGroup::groupId).collect(Collectors.toSet()));
+        rejected.values().stream()
+                .filter(this::isConflict)
+                .forEach(each -> written.remove(each.group().groupId()));
         Map<Integer, List<CopiedGroup>> byNode = new TreeMap<>();
         for (CopiedGroup group : groups) {
             if (!group.equals(written.get(group.groupId()))) {
@@ -108,7 +122,15 @@ final class OffsetWriter {
             return;
         }
         written.put(group.groupId(), group);
-        if (error != ErrorCode.NONE) {
+        if (error == ErrorCode.NONE) {
+            rejected.remove(group.groupId());
+        } else {
+            rejected.merge(
+                    group.groupId(),
+                    new Rejected(group, -1),
+                    (before, first) -> before.group().equals(group)
+                            ? before
+                            : new Rejected(group, node.clock().wallMillis()));
             findings.add(Findings.note(
                     Findings.group(group.groupId()),
                     error == ErrorCode.INVALID_GROUP_ID
@@ -119,5 +141,19 @@ final class OffsetWriter {
 
     private static LinkFinding unwritten(CopiedGroup group, String cause) {
         return Findings.blocking(Findings.group(group.groupId()), "its offsets cannot be stored here now: " + cause);
+    }
+
+    /** The groups that keep running in the source while their offsets are rejected here. A group that has moved is no problem. */
+    Stream<LinkFinding> conflicts() {
+        return rejected.values().stream()
+                .filter(this::isConflict)
+                .map(
+                        each -> Findings.uncopied(
+                                Findings.group(each.group().groupId()),
+                                "it commits in the source, but its offsets are not copied, because it was used here too. Stop it and delete it here, or select other groups"));
+    }
+
+    private boolean isConflict(Rejected group) {
+        return group.changedAtMillis() >= 0 && node.clock().wallMillis() - group.changedAtMillis() < CONFLICT_MILLIS;
     }
 }

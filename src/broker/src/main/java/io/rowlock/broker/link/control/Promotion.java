@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,8 +66,13 @@ final class Promotion {
                 .filter(finding -> Findings.blocks(finding, names))
                 .map(Findings::text)
                 .toList();
-        List<LinkFinding> notes =
-                findings.stream().filter(finding -> !finding.blocking()).toList();
+        List<LinkFinding> notes = Stream.concat(
+                        findings.stream(),
+                        Findings.ofSkippedRecords(
+                                node.image(), sync.client().definition().name())
+                                .stream())
+                .filter(finding -> !finding.blocking() || Findings.isUncopied(finding))
+                .toList();
         List<LocalTopic> topics = copying();
         CompletionStage<List<String>> waiting =
                 blocking.isEmpty() ? compare(topics) : CompletableFuture.completedFuture(blocking);

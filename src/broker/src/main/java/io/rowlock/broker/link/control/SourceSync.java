@@ -1,5 +1,6 @@
 package io.rowlock.broker.link.control;
 
+import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,7 +130,8 @@ final class SourceSync {
                     .thenCompose(source -> copyMetadata(source, false)
                             .thenCompose(protectedHere -> syncTopics(source, protectedHere))
                             .thenCompose(synced -> afterTopics(source, synced)))
-                    .thenApply(done -> List.copyOf(findings));
+                    .thenApply(done ->
+                            Stream.concat(findings.stream(), writer.conflicts()).toList());
         }
 
         private CompletionStage<Boolean> syncTopics(SourceTopics source, boolean hasRights) {
@@ -155,10 +158,19 @@ final class SourceSync {
 
         private CompletionStage<Void> readOffsets() {
             offsetsReadAt = node.clock().wallMillis();
-            return groups.read(promoted).thenAccept(reading -> {
-                offsets = reading;
-                findings.addAll(Findings.ofGroups(reading));
-            });
+            return groups.read(promoted)
+                    .thenCompose(reading -> {
+                        if (!node.isEnabled(Feature.RECOVERY)) {
+                            reading.offsets().keySet().removeAll(reading.shareGroups());
+                        }
+                        offsets = reading;
+                        findings.addAll(Findings.ofGroups(reading));
+                        return new GroupSettingsSync(node, client, reading.shareGroups()).run(false);
+                    })
+                    .thenAccept(findings::addAll)
+                    .thenCompose(done -> last
+                            ? Findings.ofHiddenGroups(groups).thenAccept(findings::addAll)
+                            : CompletableFuture.completedFuture(null));
         }
 
         private CompletionStage<Void> afterTopics(SourceTopics source, boolean synced) {
@@ -187,7 +199,7 @@ final class SourceSync {
                             return unfinished("their offsets wait until the link copies all partitions of "
                                     + incomplete.get() + ", or excludes it");
                         }
-                        OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends);
+                        OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends, findings::add);
                         barrier.groups().stream()
                                 .filter(group -> last && reading.withMembers().contains(group.groupId()))
                                 .forEach(

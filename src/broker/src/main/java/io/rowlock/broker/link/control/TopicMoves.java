@@ -60,7 +60,7 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
         LinkSession session = coordinator.session(request.name());
         if (selected(session, request).stream().noneMatch(LocalTopic::isCopying)
                 && !session.definition().mode().followsSource()) {
-            return awaitBoundaries(session, request, List.of());
+            return awaitBoundaries(session, request, session.lastProblems());
         }
         // A source that still responds makes the report exact.
         return Stages.atMost(session.sample(), LAST_SAMPLE_TIMEOUT, node.scheduler())
@@ -76,7 +76,7 @@ record TopicMoves(LinkEnvironment node, LinkCoordinator coordinator, LinkDefinit
                                 .filter(LocalTopic::isCopying)
                                 .map(topic -> topic.failOver(node.clock().wallMillis()))
                                 .toList()))
-                .thenCompose(done -> awaitBoundaries(session, request, List.of()));
+                .thenCompose(done -> awaitBoundaries(session, request, session.lastProblems()));
     }
 
     private CompletionStage<Void> prepareFailover(LinkDefinition link) {

@@ -6,7 +6,6 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -184,7 +183,7 @@ public final class LinkedPartitions {
     private LinkCopier newCopier(LinkDefinition link) {
         return new LinkCopier(
                 environment,
-                LinkClient.open(link, environment.ports().networks()),
+                environment.ports().open(link),
                 history,
                 executor,
                 Objects.requireNonNull(copiedBytes.get(link.name())));
@@ -203,6 +202,7 @@ public final class LinkedPartitions {
                                         state -> Optional.ofNullable(state).map(known -> describe(partition, known)),
                                         executor))
                 .thenApply(all -> new LinkProgressResponse()
+                        .setKeyId(environment.ports().keys().currentId())
                         .setPartitions(all.stream().flatMap(Optional::stream).toList()));
     }
 

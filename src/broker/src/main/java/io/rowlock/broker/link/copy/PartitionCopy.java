@@ -5,15 +5,14 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.CopyHistory.SourceEpoch;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.SkippedRecords;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceOffsets;
 import io.rowlock.broker.link.source.SourceOffsets.Result;
 import io.rowlock.broker.link.source.SourcePartition;
 import io.rowlock.broker.link.source.SourceTopics;
 import io.rowlock.broker.link.source.SourceTopics.Leader;
-import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.partition.AppendOutcome;
-import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -43,7 +42,6 @@ final class PartitionCopy {
 
     private static final System.Logger LOG = System.getLogger(PartitionCopy.class.getName());
     private static final Duration RETRY_DELAY = Duration.ofMillis(250);
-    private static final Duration DELETE_TIMEOUT = Duration.ofSeconds(5);
 
     /** A new leader's high watermark may trail its log for a while, so a missing record counts as truncated only after this time. */
     private static final long MISSING_NANOS_MAX = Duration.ofSeconds(30).toNanos();
@@ -74,6 +72,7 @@ final class PartitionCopy {
     private final CopyHistory.Key key;
     private final TombstoneDeadline tombstones;
     private final CopyProblem problem;
+    private final LogStarts starts;
 
     private Leader source = Leader.NONE;
     private long sourceSinceNanos;
@@ -109,6 +108,7 @@ final class PartitionCopy {
         this.link = link;
         this.id = new SourcePartition(partition.key().topic(), partition.key().index());
         this.key = new CopyHistory.Key(link.copyId(), id.index());
+        this.starts = new LogStarts(context.environment(), partition);
         this.tombstones = new TombstoneDeadline(partition);
         this.problem = new CopyProblem(context, link.link(), id);
     }
@@ -330,7 +330,7 @@ final class PartitionCopy {
                 ? Math.min(fetchOffset, batches.baseOffset())
                 : data.highWatermark() <= fetchOffset ? fetchOffset : end;
         if (resumeAt > end) {
-            skipTo(resumeAt);
+            reportAndSkipTo(resumeAt);
             return;
         }
         if (batches == null) {
@@ -401,6 +401,26 @@ final class PartitionCopy {
         });
     }
 
+    /** What the source had deleted before the copy began is no loss. */
+    private void reportAndSkipTo(long offset) {
+        if (!hasBegun()) {
+            skipTo(offset);
+            return;
+        }
+        long start = end;
+        enter(Step.BUSY);
+        then(
+                context.environment()
+                        .updateEntries(entries ->
+                                SkippedRecords.report(entries, link.link(), id.topic(), id.index(), start, offset)),
+                stored -> skipTo(offset));
+    }
+
+    /** A copy of an empty partition stores its deadline, as the sign that it has begun. */
+    private boolean hasBegun() {
+        return end > 0 || context.history().read(key).tombstonesKeptUntil() >= 0;
+    }
+
     /**
      * Moves the log end over records that the source has deleted, with a batch that takes the last deleted offset. The local records
      * are deleted first: that batch ends their open transactions, whose markers are gone, and would expose them as committed.
@@ -426,8 +446,7 @@ final class PartitionCopy {
         }
         enter(Step.BUSY);
         announced = null;
-        LinkEnvironment node = context.environment();
-        then(node.logStarts().deleteRecords(partition, view.leaderLog(), end, node.pause(DELETE_TIMEOUT)), deleted -> {
+        then(starts.deleteBefore(view, end), deleted -> {
             if (deleted.error() == ErrorCode.NONE) {
                 next.run();
             } else {
@@ -442,12 +461,12 @@ final class PartitionCopy {
         if (!verified
                 || raisingStart
                 || view.checkLeader(leaderEpoch) != ErrorCode.NONE
-                || start <= view.leaderLog().startOffset()) {
+                || start <= partition.startOffset(view.leaderLog())) {
             return;
         }
         raisingStart = true;
-        LogStartOffsetManager starts = context.environment().logStarts();
-        context.whenDone(starts.dropSegmentsBefore(partition, view.leaderLog(), start), (done, failure) -> {
+
+        context.whenDone(starts.advanceTo(view, start), (done, failure) -> {
             raisingStart = false;
             if (failure != null) {
                 note("cannot advance the log start offset: " + LinkException.describe(failure), false);
@@ -456,8 +475,9 @@ final class PartitionCopy {
     }
 
     private void storeDeadlineIfDue() {
-        if (storingDeadline
-                || !tombstones.shouldReplace(context.history().read(key).tombstonesKeptUntil())) {
+        boolean due = (step == Step.FETCH && !hasBegun())
+                || tombstones.shouldReplace(context.history().read(key).tombstonesKeptUntil());
+        if (storingDeadline || !due) {
             return;
         }
         storingDeadline = true;

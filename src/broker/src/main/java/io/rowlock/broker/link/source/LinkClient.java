@@ -8,16 +8,18 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /** One version of a link's definition, with its connections. The owner closes them. */
-public record LinkClient(LinkDefinition definition, LinkSettings settings, SourceCluster source) {
+public record LinkClient(
+        LinkDefinition definition, LinkDefinition decrypted, LinkSettings settings, SourceCluster source) {
 
     /**
      * Connects to nothing yet.
      *
-     * @throws LinkException if a setting is invalid
+     * @throws LinkException if a setting is invalid, or cannot be decrypted
      */
-    public static LinkClient open(LinkDefinition definition, SourceNetworks networks) {
-        LinkSettings settings = LinkSettings.parse(definition.settings());
-        Map<String, String> security = new TreeMap<>(definition.settings());
+    public static LinkClient open(LinkDefinition definition, LinkKeys keys, SourceNetworks networks) {
+        LinkDefinition decrypted = keys.decrypt(definition);
+        LinkSettings settings = LinkSettings.parse(decrypted.settings());
+        Map<String, String> security = new TreeMap<>(decrypted.settings());
         security.keySet().removeIf(name -> !LinkSettingNames.isSecurity(name));
         PeerNetwork network;
         try {
@@ -28,6 +30,9 @@ public record LinkClient(LinkDefinition definition, LinkSettings settings, Sourc
         String servers = Objects.requireNonNull(definition.settings().get(LinkSettingNames.SOURCE));
         String clusterId = definition.sourceClusterId();
         return new LinkClient(
-                definition, settings, new SourceCluster(network, servers, clusterId.isEmpty() ? null : clusterId));
+                definition,
+                decrypted,
+                settings,
+                new SourceCluster(network, servers, clusterId.isEmpty() ? null : clusterId));
     }
 }

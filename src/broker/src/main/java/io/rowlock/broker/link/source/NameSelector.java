@@ -17,6 +17,7 @@ public final class NameSelector implements Predicate<String> {
     private static final int PATTERNS_MAX = 32;
 
     private final Set<String> names = new TreeSet<>();
+    private final Set<String> literals = new TreeSet<>();
     private final List<UserPattern> patterns = new ArrayList<>();
 
     /**
@@ -26,6 +27,9 @@ public final class NameSelector implements Predicate<String> {
     NameSelector(String setting, String lines) {
         for (String line :
                 lines.lines().map(String::strip).filter(text -> !text.isEmpty()).toList()) {
+            if (line.chars().noneMatch(each -> "\\[](){}*+?|^$".indexOf(each) >= 0)) {
+                literals.add(line);
+            }
             if (TopicNames.problem(line) == null) {
                 names.add(line);
             } else {
@@ -50,6 +54,11 @@ public final class NameSelector implements Predicate<String> {
     /** The entries that are not regular expressions. */
     public Set<String> names() {
         return Collections.unmodifiableSet(names);
+    }
+
+    /** The {@link #names}, and the expressions that look like a name, such as that of a group with a colon. */
+    Set<String> literals() {
+        return Collections.unmodifiableSet(literals);
     }
 
     boolean isEmpty() {

@@ -5,6 +5,7 @@ import io.rowlock.net.peer.PeerNetwork;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.rowlock.protocol.message.MetadataResponse;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -130,9 +132,24 @@ public final class SourceCluster {
         }
         CompletionStage<R> response = send(new Route(candidates.get(0), false), request);
         for (Address next : candidates.subList(1, candidates.size())) {
-            response = response.exceptionallyCompose(failure -> send(new Route(next, false), request));
+            response = response.exceptionallyCompose(failure -> isUnsupported(failure)
+                    ? CompletableFuture.failedFuture(failure)
+                    : send(new Route(next, false), request));
         }
         return response;
+    }
+
+    /** Like {@link #sendToAny}, but completes with empty if the source is too old for the request. */
+    public <R extends ApiMessage> CompletionStage<Optional<R>> sendIfSupported(SourceRequest<R> request) {
+        return sendToAny(request)
+                .thenApply(Optional::of)
+                .exceptionallyCompose(failure -> isUnsupported(failure)
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    static boolean isUnsupported(Throwable failure) {
+        return Stages.cause(failure) instanceof LinkException e && e.error() == ErrorCode.UNSUPPORTED_VERSION;
     }
 
     /** Sends a request to a broker of the last {@link #metadata}. */

@@ -3,11 +3,18 @@ package io.rowlock.broker.link.source;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
+import io.rowlock.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.rowlock.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
+import io.rowlock.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.rowlock.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
 import io.rowlock.protocol.message.FindCoordinatorRequest;
 import io.rowlock.protocol.message.FindCoordinatorResponse;
 import io.rowlock.protocol.message.ListGroupsRequest;
 import io.rowlock.protocol.message.ListGroupsResponse;
 import io.rowlock.protocol.message.ListGroupsResponse.ListedGroup;
+import io.rowlock.protocol.message.MetadataRequest;
+import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.OffsetFetchRequest;
 import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.rowlock.protocol.message.OffsetFetchResponse;
@@ -26,7 +33,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the committed offsets of the source's groups. One read may run at a time. */
+/** Reads the committed offsets of the source's groups, and the start offsets of its share groups. One read may run at a time. */
 public final class SourceGroups {
 
     private static final int GROUPS_PER_REQUEST = 100;
@@ -39,32 +46,36 @@ public final class SourceGroups {
      * @param offsets by group; without the groups that have none
      * @param failed says for each group why its offsets could not be read
      * @param withMembers the groups that have members in the source
-     * @param shareGroups their progress is not made of committed offsets, and is not read
+     * @param shareGroups the groups whose offsets are start offsets
+     * @param named the groups that the link selects by name
      */
     public record Reading(
             Map<String, List<Offset>> offsets,
             Map<String, String> failed,
             Set<String> withMembers,
-            Set<String> shareGroups) {
+            Set<String> shareGroups,
+            Set<String> named) {
 
-        private Reading() {
+        private Reading(Set<String> named) {
             this(
                     new ConcurrentSkipListMap<>(),
                     new ConcurrentSkipListMap<>(),
                     new ConcurrentSkipListSet<>(),
-                    new ConcurrentSkipListSet<>());
+                    new ConcurrentSkipListSet<>(),
+                    named);
         }
     }
 
     private final SourceCluster source;
-    private final Predicate<String> selected;
+    private final NameSelector selected;
 
     /** A group is missing from the lists while its coordinator moves or is down. Such a group must not look deleted. */
     private volatile Set<String> known = Set.of();
 
+    private volatile Set<String> knownShareGroups = Set.of();
     private volatile Predicate<String> mustBeStable = topic -> true;
 
-    public SourceGroups(SourceCluster source, Predicate<String> selected) {
+    public SourceGroups(SourceCluster source, NameSelector selected) {
         this.source = source;
         this.selected = selected;
     }
@@ -78,8 +89,10 @@ public final class SourceGroups {
     public CompletionStage<Reading> read(@Nullable Predicate<String> stableIn) {
         boolean stable = stableIn != null;
         mustBeStable = stableIn == null ? topic -> true : stableIn;
-        Reading reading = new Reading();
+        Reading reading = new Reading(selected.literals());
         Set<String> unlisted = new ConcurrentSkipListSet<>(known);
+        // The source does not list a group that the link's user may not describe.
+        unlisted.addAll(reading.named());
         return Stages.forEach(
                         source.brokers(),
                         broker -> list(broker, reading).thenCompose(groups -> {
@@ -91,6 +104,7 @@ public final class SourceGroups {
                     Set<String> seen = new HashSet<>(reading.offsets().keySet());
                     seen.addAll(reading.failed().keySet());
                     known = seen;
+                    knownShareGroups = reading.shareGroups();
                     return reading;
                 });
     }
@@ -109,7 +123,6 @@ public final class SourceGroups {
                         }
                         if (group.groupType().equalsIgnoreCase("share")) {
                             reading.shareGroups().add(group.groupId());
-                            continue;
                         }
                         groups.add(group.groupId());
                         if (!Set.of("", "Empty", "Dead").contains(group.groupState())) {
@@ -121,6 +134,9 @@ public final class SourceGroups {
     }
 
     private CompletionStage<Void> findAndFetch(String group, boolean stable, Reading reading) {
+        if (knownShareGroups.contains(group)) {
+            reading.shareGroups().add(group);
+        }
         FindCoordinatorRequest request = new FindCoordinatorRequest().setKey(group);
         return source.sendToAny(SourceRequest.of(request, 1, 3, FindCoordinatorResponse.class))
                 .thenCompose(response -> {
@@ -133,15 +149,52 @@ public final class SourceGroups {
     }
 
     private CompletionStage<Void> fetch(int broker, List<String> groups, boolean stable, Reading reading) {
-        List<List<String>> chunks = new ArrayList<>();
-        for (int from = 0; from < groups.size(); from += GROUPS_PER_REQUEST) {
-            chunks.add(groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_REQUEST)));
-        }
-        return inTurn(
-                chunks,
+        Predicate<String> isShare = reading.shareGroups()::contains;
+        return fetchCommitted(broker, groups.stream().filter(isShare.negate()).toList(), stable, reading)
+                .thenCompose(done -> inChunks(
+                        groups.stream().filter(isShare).toList(), chunk -> fetchStartOffsets(broker, chunk, reading)));
+    }
+
+    private CompletionStage<Void> fetchStartOffsets(int broker, List<String> groups, Reading reading) {
+        var request = new DescribeShareGroupOffsetsRequest()
+                .setGroups(groups.stream()
+                        .map(group -> new DescribeShareGroupOffsetsRequestGroup()
+                                .setGroupId(group)
+                                .setTopics(null))
+                        .toList());
+        return source.send(broker, SourceRequest.of(request, 0, 0, DescribeShareGroupOffsetsResponse.class))
+                .handle((response, failure) -> {
+                    if (failure == null) {
+                        response.groups()
+                                .forEach(
+                                        group -> add(reading, group.groupId(), group.errorCode(), startOffsets(group)));
+                    } else {
+                        groups.forEach(group -> reading.failed()
+                                .put(
+                                        group,
+                                        "the source cannot return its start offsets: "
+                                                + LinkException.describe(failure)));
+                    }
+                    return null;
+                });
+    }
+
+    private static List<Fetched> startOffsets(DescribeShareGroupOffsetsResponseGroup group) {
+        return group.topics().stream()
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(each -> new Fetched(
+                                new SourcePartition(topic.topicName(), each.partitionIndex()),
+                                each.startOffset(),
+                                null,
+                                each.errorCode())))
+                .toList();
+    }
+
+    private CompletionStage<Void> fetchCommitted(int broker, List<String> groups, boolean stable, Reading reading) {
+        return inChunks(
+                groups,
                 chunk -> fetchMany(broker, chunk, stable, reading)
-                        .exceptionallyCompose(failure -> Stages.cause(failure) instanceof LinkException e
-                                        && e.error() == ErrorCode.UNSUPPORTED_VERSION
+                        .exceptionallyCompose(failure -> SourceCluster.isUnsupported(failure)
                                 ? inTurn(chunk, group -> fetchOne(broker, group, stable, reading))
                                 : CompletableFuture.failedFuture(failure)));
     }
@@ -228,5 +281,24 @@ public final class SourceGroups {
             last = last.thenCompose(done -> call.apply(item));
         }
         return last;
+    }
+
+    /** Calls {@code request} with as many groups at a time as fit one request. */
+    static CompletionStage<Void> inChunks(List<String> groups, Function<List<String>, CompletionStage<Void>> request) {
+        List<List<String>> chunks = new ArrayList<>();
+        for (int from = 0; from < groups.size(); from += GROUPS_PER_REQUEST) {
+            chunks.add(groups.subList(from, Math.min(groups.size(), from + GROUPS_PER_REQUEST)));
+        }
+        return inTurn(chunks, request);
+    }
+
+    /** Whether the source says that the link's user lacks Describe on the cluster. It then lists only the groups that this user may describe. */
+    public CompletionStage<Boolean> mayHideGroups() {
+        MetadataRequest request =
+                new MetadataRequest().setTopics(List.of()).setIncludeClusterAuthorizedOperations(true);
+        return source.sendIfSupported(SourceRequest.of(request, 8, 10, MetadataResponse.class))
+                .thenApply(response -> response.filter(found ->
+                                SourceTopics.denies(found.clusterAuthorizedOperations(), AclOperation.DESCRIBE))
+                        .isPresent());
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.broker.link.source;
 
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
@@ -83,5 +84,10 @@ public final class SourceTopics {
 
     public static String missingRight(String topic) {
         return "the source denies access. Grant the link's user Read and DescribeConfigs on the topic " + topic;
+    }
+
+    /** Whether the authorized operations in a Metadata response lack this one. Kafka sends the lowest number if it has not computed them. */
+    public static boolean denies(int authorizedOperations, AclOperation operation) {
+        return authorizedOperations != Integer.MIN_VALUE && (authorizedOperations & operation.bit()) == 0;
     }
 }

@@ -1,5 +1,7 @@
 package io.rowlock.broker.link.spi;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.MetadataStore;
@@ -46,6 +48,10 @@ public record LinkEnvironment(
 
     public MetadataImage image() {
         return images.get();
+    }
+
+    public boolean isEnabled(Feature feature) {
+        return FeatureLevels.finalizedIn(image()).isEnabled(feature);
     }
 
     /** Runs a rule on the metadata entries, and completes when this node has applied the result. */

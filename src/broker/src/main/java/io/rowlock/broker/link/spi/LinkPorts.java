@@ -1,5 +1,8 @@
 package io.rowlock.broker.link.spi;
 
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.broker.link.source.LinkClient;
+import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.source.SourceNetworks;
 import io.rowlock.net.peer.PeerNetwork;
 import java.util.List;
@@ -9,7 +12,7 @@ import java.util.List;
  *
  * @param copiers in addition to the engine's own
  */
-public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<MetadataCopier> copiers) {
+public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<MetadataCopier> copiers, LinkKeys keys) {
 
     public LinkPorts {
         copiers = List.copyOf(copiers);
@@ -25,6 +28,12 @@ public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<M
                     return network;
                 },
                 LinkReportStore.NONE,
-                List.of());
+                List.of(),
+                LinkKeys.NONE);
+    }
+
+    /** See {@link LinkClient#open}. */
+    public LinkClient open(LinkDefinition link) {
+        return LinkClient.open(link, keys, networks);
     }
 }

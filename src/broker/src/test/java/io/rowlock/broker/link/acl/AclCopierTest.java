@@ -59,6 +59,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AclCopierTest {
 
@@ -67,8 +69,9 @@ class AclCopierTest {
 
     private final InMemoryMetadataStore store = new InMemoryMetadataStore(new SystemClock(), new SystemRandom());
     private final List<TopicInfo> localTopics = new ArrayList<>();
-    private final AclCopier copier = new AclCopier(store, this::image);
+    private final AclCopier copier = new AclCopier(store, this::image, () -> this.nowMillis);
     private final LinkDefinition link = link("one");
+    private long nowMillis;
     private Set<String> orphans = Set.of();
     private DescribeAclsResponse described = new DescribeAclsResponse();
 
@@ -76,7 +79,13 @@ class AclCopierTest {
     void enableAcls() {
         update(entries -> {
             entries.update(
-                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.SECURITY.featureName()), List.of("1")), Set.of());
+                    FeatureLevels.FINALIZED,
+                    Map.of(
+                            List.of(Feature.SECURITY.featureName()),
+                            List.of("1"),
+                            List.of(Feature.RECOVERY.featureName()),
+                            List.of("1")),
+                    Set.of());
             AuthorizationMode.declare(entries, 1, true);
         });
     }
@@ -234,6 +243,23 @@ class AclCopierTest {
         orphans = Set.of();
         copy(link);
         assertThat(stored()).containsExactly(wide);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 23, 25})
+    void aCopyRegainsADenyThatTheSourceDeletedWithinADayBeforeTheTopic(int hours) {
+        sourceHas(acl("DENY READ TOPIC PREFIXED ord User:b"));
+        copy(link);
+        sourceHas();
+        copy(link);
+        assertThat(stored()).isEmpty();
+
+        nowMillis = Duration.ofHours(hours).toMillis();
+        orphans = Set.of("orders");
+        copy(link);
+        nowMillis = Duration.ofDays(9).toMillis();
+        copy(link);
+        assertThat(stored()).isEqualTo(hours < 24 ? List.of(DENY) : List.of());
     }
 
     @Test

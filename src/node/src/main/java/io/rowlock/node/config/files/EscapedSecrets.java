@@ -16,6 +16,7 @@ import java.util.NoSuchElementException;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.Driver;
@@ -65,10 +66,14 @@ final class EscapedSecrets {
             return;
         }
         String escaped = withEscapes(key);
-        // No release has applied the escapes to the bucket's key, or to the console's secret.
+        // No release has applied the escapes to these secrets.
         if (literal.equals(escaped)
-                || key.equals(NodeKeys.BUCKET_SECRET_KEY.name())
-                || key.equals(NodeKeys.OIDC_CLIENT_SECRET.name())) {
+                || Stream.of(
+                                NodeKeys.BUCKET_SECRET_KEY,
+                                NodeKeys.OIDC_CLIENT_SECRET,
+                                NodeKeys.LINK_KEY,
+                                NodeKeys.LINK_PREVIOUS_KEY)
+                        .anyMatch(each -> each.matches(key))) {
             return;
         }
         if (escaped != null && key.equals(NodeKeys.ADMIN_PASSWORD.name())) {

@@ -1,0 +1,154 @@
+package io.rowlock.broker.link.source;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rowlock.broker.cluster.link.LinkDefinition;
+import io.rowlock.protocol.link.LinkSettingNames;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.ProviderException;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encrypts the credentials of links with AES-GCM. The keys come from the node's settings, so PostgreSQL and the bucket never have them. Immutable.
+ *
+ * <p>A value is bound to its link, its setting and its destination. Otherwise someone who can write to PostgreSQL could have it sent to another server.
+ */
+public final class LinkKeys {
+    public static final String SETTING = "rowlock.link.secret-key";
+    public static final LinkKeys NONE = new LinkKeys(null, null);
+
+    /** The key's id follows, then a colon, and then the nonce and the ciphertext in Base64. */
+    private static final String PREFIX = "rowlock-encrypted:";
+
+    private static final String CIPHER = "AES/GCM/NoPadding";
+    private static final int ID_BYTES = 6;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+
+    private final Map<String, SecretKeySpec> byId = new HashMap<>();
+    private final String currentId;
+
+    /** @param previous only decrypts */
+    public LinkKeys(@Nullable String current, @Nullable String previous) {
+        Stream.of(current, previous)
+                .filter(Objects::nonNull)
+                .forEach(secret -> byId.put(idOf(secret), new SecretKeySpec(derive(secret, "key"), "AES")));
+        currentId = current == null ? "" : idOf(current);
+    }
+
+    private static String idOf(String secret) {
+        return HexFormat.of().formatHex(derive(secret, "id"), 0, ID_BYTES);
+    }
+
+    private static byte[] derive(String secret, String purpose) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(secret.getBytes(UTF_8), mac.getAlgorithm()));
+            return mac.doFinal(("rowlock link " + purpose).getBytes(UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("This JVM cannot compute HMAC-SHA256", e);
+        }
+    }
+
+    /** Identifies the key that encrypts, without revealing it. Empty if there is none. */
+    public String currentId() {
+        return currentId;
+    }
+
+    public static boolean isEncrypted(String value) {
+        return value.startsWith(PREFIX);
+    }
+
+    /** Whether all credentials of the link are encrypted with the current key. */
+    public boolean protects(LinkDefinition link) {
+        return link.settings().entrySet().stream()
+                .allMatch(each -> LinkSettingNames.isShown(each.getKey())
+                        || each.getValue().startsWith(PREFIX + currentId + ":"));
+    }
+
+    /** Needs a current key. Fails like {@link #decrypt}. */
+    public LinkDefinition encrypt(LinkDefinition link) {
+        return mapCredentials(decrypt(link), (name, value) -> {
+            try {
+                Cipher cipher = Cipher.getInstance(CIPHER);
+                cipher.init(Cipher.ENCRYPT_MODE, byId.get(currentId));
+                cipher.updateAAD(context(link, name));
+                byte[] text = cipher.doFinal(value.getBytes(UTF_8));
+                return PREFIX + currentId + ":"
+                        + Base64.getEncoder()
+                                .encodeToString(ByteBuffer.allocate(NONCE_BYTES + text.length)
+                                        .put(cipher.getIV())
+                                        .put(text)
+                                        .array());
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("This JVM cannot encrypt with " + CIPHER, e);
+            }
+        });
+    }
+
+    /** @throws LinkException if these keys cannot decrypt a credential */
+    public LinkDefinition decrypt(LinkDefinition link) {
+        return mapCredentials(
+                link,
+                (name, value) -> plain(link, name, value)
+                        .orElseThrow(() -> LinkException.invalid("cannot decrypt " + name
+                                + ", because it was encrypted with another key, or the stored link was edited. Set "
+                                + SETTING + " to that key, or give the credentials again with rowlock link alter")));
+    }
+
+    /** Leaves the credentials encrypted that these keys cannot decrypt, so that an operator can replace them. */
+    public LinkDefinition decryptIfPossible(LinkDefinition link) {
+        return mapCredentials(link, (name, value) -> plain(link, name, value).orElse(value));
+    }
+
+    private Optional<String> plain(LinkDefinition link, String name, String value) {
+        if (!isEncrypted(value)) {
+            return Optional.of(value);
+        }
+        String[] parts = value.split(":", 3);
+        SecretKeySpec key = byId.get(parts[1]);
+        if (key == null || parts.length < 3) {
+            return Optional.empty();
+        }
+        try {
+            byte[] bytes = Base64.getDecoder().decode(parts[2]);
+            Cipher cipher = Cipher.getInstance(CIPHER);
+            cipher.init(Cipher.DECRYPT_MODE, key, new GCMParameterSpec(TAG_BITS, bytes, 0, NONCE_BYTES));
+            cipher.updateAAD(context(link, name));
+            return Optional.of(new String(cipher.doFinal(bytes, NONCE_BYTES, bytes.length - NONCE_BYTES), UTF_8));
+        } catch (GeneralSecurityException | ProviderException | IllegalArgumentException edited) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte[] context(LinkDefinition link, String name) {
+        Stream<String> destination = LinkSettingNames.isSecurity(name)
+                ? Stream.of(LinkSettingNames.SOURCE, "security.protocol", "sasl.mechanism")
+                : Stream.of(LinkSettingNames.REGISTRY_URL);
+        return Stream.concat(
+                        Stream.of(link.name(), name),
+                        destination.map(each -> link.settings().getOrDefault(each, "")))
+                .collect(Collectors.joining("\0"))
+                .getBytes(UTF_8);
+    }
+
+    private static LinkDefinition mapCredentials(LinkDefinition link, BinaryOperator<String> change) {
+        Map<String, String> settings = new HashMap<>(link.settings());
+        settings.replaceAll((name, value) -> LinkSettingNames.isShown(name) ? value : change.apply(name, value));
+        return new LinkDefinition(link.name(), link.mode(), link.sourceClusterId(), settings);
+    }
+}
