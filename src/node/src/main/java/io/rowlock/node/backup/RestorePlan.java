@@ -76,7 +76,7 @@ record RestorePlan(Backup backup, RestoreOptions options) {
                 metadata.clusterId(), 0, topics, metadata.brokerOverrides().withAllNodes(allNodes), metadata.entries());
     }
 
-    /** The dynamic settings that stand in for the original's static ones. */
+    /** The dynamic settings that replace the original's static ones. */
     Map<String, String> addedSettings() {
         StartupSettings original = backup.settings();
         StartupSettings local = StartupSettings.of(options.broker());

@@ -2,17 +2,14 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
-import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
-import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
@@ -20,16 +17,14 @@ import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.ProducerIdsAllocated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
-import io.rowlock.broker.cluster.security.AuthenticatingNodes;
-import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.RestoredRights;
+import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.ReassignmentConfigs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -39,15 +34,6 @@ import java.util.UUID;
  * first leads. It downloads the records before it serves them, because the {@link BackupState} names a manifest.
  */
 public final class BucketRestoreRules {
-
-    /** These describe the nodes and the history of the original cluster. */
-    private static final MetadataEntries OMITTED = MetadataEntries.NONE.only(Set.of(
-            NodeFeatures.DECLARED.name(),
-            AuthenticatingNodes.ANY.name(),
-            ClusterSecrets.STORED.name(),
-            RestoredRights.STORED.name(),
-            BalancerState.STORED.name(),
-            CopyHistory.STORED.name()));
 
     /** Rights that were in doubt stay so until an operator confirms them. */
     private static final RestoredRights UNCONFIRMED = new RestoredRights(1, 0, 0, 0, true, "");
@@ -79,7 +65,8 @@ public final class BucketRestoreRules {
         tx.add(new BrokerConfigsChanged(image.brokerOverrides().withAllNodes(allNodes)));
 
         TransactionEntries entries = tx.entries();
-        MetadataEntries kept = image.entries().replace(OMITTED);
+        MetadataEntries kept =
+                EntryPolicy.NOT_RESTORED.removeFrom(EntryPolicy.NOT_UPLOADED.removeFrom(image.entries()));
         entries.replaceAll(RestoredRights.areInDoubt(image.entries()) ? UNCONFIRMED.addTo(kept) : kept);
         // A promoted link would still copy group offsets from its source.
         LinkDefinition.in(image)

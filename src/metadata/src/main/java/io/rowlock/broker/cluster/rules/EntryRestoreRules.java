@@ -1,22 +1,16 @@
 package io.rowlock.broker.cluster.rules;
 
-import io.rowlock.broker.cluster.backup.BackupState;
-import io.rowlock.broker.cluster.backup.DeletedRecords;
-import io.rowlock.broker.cluster.backup.ManifestAdoption;
-import io.rowlock.broker.cluster.backup.RestoreOrigin;
-import io.rowlock.broker.cluster.balance.BalancerState;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.feature.FeatureRules;
 import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
-import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.RestoredRights;
+import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
-import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -31,27 +25,12 @@ import java.util.stream.Collectors;
 
 /**
  * Restores the entries, so that a revoked right does not return with an older store. The newest image replaces the <i>rights</i>:
- * users, ACLs, quotas and every other kind that registrations do not maintain.
+ * users, ACLs, quotas and the other kinds with {@link EntryPolicy#RIGHTS}.
  *
  * <p>Two sets of rights are never merged, because neither their union nor their intersection is safe with DENY rules. If no image
  * is known to be complete, the stored rights stay and are {@linkplain RestoredRights#areInDoubt in doubt}.
  */
 final class EntryRestoreRules {
-
-    private static final Set<String> NOT_RIGHTS = Set.of(
-            FeatureLevels.FINALIZED.name(),
-            NodeFeatures.DECLARED.name(),
-            AuthenticatingNodes.ANY.name(),
-            ClusterSecrets.STORED.name(),
-            RestoredRights.STORED.name(),
-            CopyHistory.STORED.name(),
-            BalancerState.STORED.name(),
-            BalancerState.ON_BY_DEFAULT.name(),
-            BackupState.STORED.name(),
-            DeletedRecords.STORED.name(),
-            ManifestAdoption.STORED.name(),
-            RestoreOrigin.STORED.name(),
-            ProducerIdFloor.STORED.name());
 
     private final MetadataTransaction tx;
     private final MetadataEntries stored;
@@ -182,7 +161,8 @@ final class EntryRestoreRules {
 
     private static SortedSet<String> rights(MetadataEntries entries) {
         SortedSet<String> kinds = entries.kinds();
-        kinds.removeIf(kind -> NOT_RIGHTS.contains(kind) || entries.rows(kind).isEmpty());
+        kinds.removeIf(kind ->
+                EntryPolicy.of(kind) != EntryPolicy.RIGHTS || entries.rows(kind).isEmpty());
         return kinds;
     }
 

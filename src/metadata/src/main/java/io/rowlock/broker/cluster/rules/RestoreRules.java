@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.MetadataChange.BrokerConfigsChanged;
 import io.rowlock.broker.cluster.rules.MetadataChange.DirectorySearchStarted;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
@@ -96,6 +97,15 @@ public final class RestoreRules {
         long version = check.newTimelineBaseVersion(seen);
         tx.skipTo(version, Math.max(version, tx.lastBrokerEpoch() + RollbackCheck.MARGIN));
         EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
+        Loss.report(
+                tx.entries(),
+                List.of(
+                        new Loss(
+                                "PostgreSQL",
+                                "",
+                                "PostgreSQL has lost the commits after metadata version "
+                                        + check.current().version() + ", and continues at version " + version
+                                        + ". Groups may have older offsets or none, and transactions may be partial. See docs/manage/postgresql-failover.md.")));
         long assignmentsKnownUntil = check.assignmentsKnownUntil(image);
         retireProducerIds(node, check.lostTimelines(seen));
         tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));

@@ -1,0 +1,355 @@
+package io.rowlock.broker.cluster.state;
+
+import static io.rowlock.broker.cluster.state.ClusterEvent.ADDED_PARTITIONS;
+import static io.rowlock.broker.cluster.state.ClusterEvent.FAILBACK;
+import static io.rowlock.broker.cluster.state.ClusterEvent.FAILOVER;
+import static io.rowlock.broker.cluster.state.ClusterEvent.LOST_COMMITS;
+import static io.rowlock.broker.cluster.state.ClusterEvent.LOST_DISK;
+import static io.rowlock.broker.cluster.state.ClusterEvent.OFF_AND_ON;
+import static io.rowlock.broker.cluster.state.ClusterEvent.PROMOTION;
+import static io.rowlock.broker.cluster.state.ClusterEvent.REBUILD;
+import static io.rowlock.broker.cluster.state.ClusterEvent.RECREATED_TOPIC;
+import static io.rowlock.broker.cluster.state.ClusterEvent.RESTORE;
+import static io.rowlock.broker.cluster.state.ClusterEvent.UPGRADE;
+import static io.rowlock.broker.cluster.state.Effect.kept;
+import static io.rowlock.broker.cluster.state.Effect.rejected;
+import static io.rowlock.broker.cluster.state.Effect.reset;
+import static io.rowlock.broker.cluster.state.EntryPolicy.NOT_RESTORED;
+import static io.rowlock.broker.cluster.state.EntryPolicy.NOT_UPLOADED;
+import static io.rowlock.broker.cluster.state.EntryPolicy.RESTORED;
+import static io.rowlock.broker.cluster.state.EntryPolicy.RIGHTS;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Every kind of state in a cluster, with its metadata entries and the effect of each event on it. Restores follow the entries' policies, and {@code docs/reference/guarantees.md} is generated from the effects.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // The collections are immutable.
+public enum StateKind {
+    PLAIN_TOPICS(
+            "records",
+            Map.of(),
+            kept(UPGRADE, REBUILD, PROMOTION, ADDED_PARTITIONS),
+            reset(
+                    "The new leader downloads the last backup. `rowlock doctor` lists the loss after the unclean election.",
+                    LOST_DISK),
+            kept("Within the [limits of the detection](../design/restore.md#limits).", LOST_COMMITS),
+            reset("Records after the recoverable time may be lost. The report has the end offsets.", RESTORE),
+            reset("The lag is lost, and the command prints its offsets.", FAILOVER),
+            kept("A topic with records that the other cluster lacks is rejected.", FAILBACK),
+            reset("Deleted. Backups keep them for `backup-retention`.", RECREATED_TOPIC),
+            kept(
+                    "The backup lacks the topic while `remote.log.copy.disable` is set, which `rowlock doctor` lists.",
+                    OFF_AND_ON)),
+    COMPACTED_TOPICS(
+            "compacted topics",
+            Map.of(),
+            kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK),
+            reset("As for records. Each key has its value of that time.", LOST_DISK, RESTORE, FAILOVER),
+            kept(
+                    "New records of a key may go to another partition, which does not replace its old value.",
+                    ADDED_PARTITIONS),
+            reset("As for records.", RECREATED_TOPIC),
+            kept(
+                    "After a pause of the uploads, the whole log is uploaded again, so deleted keys stay deleted.",
+                    OFF_AND_ON)),
+    TIERED_TOPICS(
+            "tiered topics",
+            Map.of("deleted-records", RESTORED, "manifest-adoption", RESTORED),
+            kept(UPGRADE, LOST_COMMITS, REBUILD, FAILBACK, ADDED_PARTITIONS),
+            reset("As for records.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
+            kept("The copy has all records on disk until its promotion.", PROMOTION),
+            rejected(
+                    "Turning tiering off needs `remote.log.delete.on.disable`, which deletes the evicted records.",
+                    OFF_AND_ON)),
+    LINKED_TOPICS(
+            "linked topics",
+            Map.of("link-epoch", NOT_RESTORED),
+            kept(UPGRADE, PROMOTION, FAILBACK),
+            kept("The link copies the missing records again.", LOST_DISK, RESTORE),
+            kept("A copy that cannot be verified stops, with a problem in `link status`.", LOST_COMMITS, REBUILD),
+            reset("Copying ends. The command prints what was not copied.", FAILOVER),
+            rejected("Add them in the source.", ADDED_PARTITIONS),
+            rejected("If the source re-creates its topic, the copy stops and keeps its records.", RECREATED_TOPIC),
+            reset(
+                    "Records that the source deletes during a pause are skipped. `rowlock doctor` lists their offsets.",
+                    OFF_AND_ON)),
+    TRANSACTIONS(
+            "transactions",
+            Map.of("producer-id-floor", RESTORED),
+            kept(UPGRADE, ADDED_PARTITIONS, OFF_AND_ON),
+            reset(
+                    "A transaction loses its records in those partitions, and keeps the others.",
+                    LOST_DISK,
+                    RECREATED_TOPIC),
+            reset(
+                    "Producers fail. `v_restored_transactions` lists the outcome of each open transaction.",
+                    LOST_COMMITS,
+                    REBUILD),
+            reset(
+                    "Those after the recoverable time may be partial. The report names the partitions that end inside one.",
+                    RESTORE),
+            kept("The promotion waits for open ones.", PROMOTION, FAILBACK),
+            reset("Open ones are aborted, and the command prints their producers.", FAILOVER)),
+    GROUP_OFFSETS(
+            "offsets of classic, consumer and streams groups",
+            Map.of(),
+            kept(UPGRADE, PROMOTION, FAILBACK, OFF_AND_ON),
+            kept(
+                    "An offset may then be beyond the end. Reset it before producers continue, as `rowlock doctor` says.",
+                    LOST_DISK),
+            reset(
+                    "Older or missing, which `rowlock doctor` lists. A group without offsets follows `auto.offset.reset`.",
+                    LOST_COMMITS,
+                    REBUILD),
+            reset(
+                    "Older, and never ahead of the records. The report or `link status` has their time.",
+                    RESTORE,
+                    FAILOVER),
+            kept("A group starts there as `auto.offset.reset` says.", ADDED_PARTITIONS),
+            reset("Deleted with the topic.", RECREATED_TOPIC)),
+    SHARE_OFFSETS(
+            "progress of share groups",
+            Map.of(),
+            kept(UPGRADE, LOST_DISK, OFF_AND_ON),
+            reset(
+                    "Older or missing, which `rowlock doctor` lists. A group without offsets follows `share.auto.offset.reset`.",
+                    LOST_COMMITS,
+                    REBUILD),
+            reset("As for other offsets. All records from the start offset on are delivered again.", RESTORE, FAILOVER),
+            kept(
+                    "Only the start offset is copied. Acknowledged records above it are delivered again.",
+                    PROMOTION,
+                    FAILBACK),
+            kept("A group starts there as `share.auto.offset.reset` says.", ADDED_PARTITIONS),
+            reset("Deleted with the topic.", RECREATED_TOPIC)),
+    GROUP_SETTINGS(
+            "group settings",
+            Map.of("group-config", RIGHTS, "link-group-config", RESTORED),
+            kept(
+                    UPGRADE,
+                    LOST_DISK,
+                    LOST_COMMITS,
+                    REBUILD,
+                    RESTORE,
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK,
+                    ADDED_PARTITIONS,
+                    RECREATED_TOPIC,
+                    OFF_AND_ON)),
+    TOPIC_SETTINGS(
+            "topic settings, also inherited ones",
+            Map.of(),
+            kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, OFF_AND_ON),
+            kept("If a running node, or a snapshot in a rebuild, knows them.", LOST_COMMITS, REBUILD),
+            kept("The original's startup defaults become dynamic settings, which the report lists.", RESTORE),
+            kept(
+                    "Except those that each cluster has for itself, which `link check` lists.",
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK),
+            reset("The new topic has those of its creation.", RECREATED_TOPIC)),
+    ACLS(
+            "ACLs",
+            Map.of("acl", RIGHTS, "restored-rights", NOT_RESTORED),
+            kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
+            kept(
+                    "If no node can verify them, the cluster serves only super users until you confirm them.",
+                    LOST_COMMITS,
+                    REBUILD),
+            reset("Those of the backup. The report warns that revoked rights return.", RESTORE),
+            kept("Except those that `link check` lists, such as rights on the cluster.", PROMOTION, FAILOVER),
+            reset(
+                    "New ones are copied, but revocations are not. `link check` lists the topic ACLs that only this cluster has.",
+                    FAILBACK)),
+    USERS(
+            "users, quotas, tokens and client metrics",
+            Map.of(
+                    "scram-credential",
+                    RIGHTS,
+                    "scram-decoy-key",
+                    RIGHTS,
+                    "quota",
+                    RIGHTS,
+                    "delegation-token",
+                    RIGHTS,
+                    "ended-session",
+                    RIGHTS,
+                    "client-metrics",
+                    RIGHTS),
+            kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
+            kept("As for ACLs.", LOST_COMMITS, REBUILD),
+            reset("As for ACLs.", RESTORE),
+            reset(
+                    "Each cluster has its own. `link check` lists the source's users and quotas.",
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK)),
+    SCHEMAS(
+            "schemas",
+            Map.of(),
+            kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
+            kept("The nodes write them back.", LOST_COMMITS, REBUILD),
+            reset("Those of the backup, which cover its records. The report counts them.", RESTORE),
+            kept("If the link has `--source-registry-url`.", PROMOTION, FAILBACK),
+            reset(
+                    "Those of the last seconds may be missing. Their ids are not reused, so their records fail to decode.",
+                    FAILOVER)),
+    DECLARATIONS(
+            "owners of declarations",
+            Map.of(
+                    "owner-revision",
+                    RIGHTS,
+                    "owned-user",
+                    RIGHTS,
+                    "owned-acl",
+                    RIGHTS,
+                    "owned-quota",
+                    RIGHTS,
+                    "owned-topic",
+                    RIGHTS,
+                    "owned-subject",
+                    RIGHTS),
+            kept(UPGRADE, LOST_DISK, LOST_COMMITS, REBUILD, RESTORE, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
+            reset(
+                    "Each cluster has its own. Run `rowlock apply` there, which prints the differences.",
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK)),
+    LINKS(
+            "links",
+            Map.of("link", RIGHTS, "link-removed-deny", RESTORED),
+            kept(
+                    UPGRADE,
+                    LOST_DISK,
+                    LOST_COMMITS,
+                    REBUILD,
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK,
+                    ADDED_PARTITIONS,
+                    RECREATED_TOPIC,
+                    OFF_AND_ON),
+            reset("Paused, which the report says. Encrypted credentials need the original's key.", RESTORE)),
+    POSITIONS(
+            "SQL positions in an attached database",
+            Map.of("restored-topic", RESTORED),
+            kept(UPGRADE, LOST_COMMITS, REBUILD, ADDED_PARTITIONS, OFF_AND_ON),
+            kept("A consumer that passes leader epochs detects the lost records.", LOST_DISK),
+            reset("Lowered to the end of the remaining records. `rowlock doctor` lists each one.", RESTORE, FAILOVER),
+            kept(
+                    "[Move them](../deploy/standby-databases.md#move-the-positions), as after a failover.",
+                    PROMOTION,
+                    FAILBACK),
+            rejected("A consumer that passes the topic id fails with `RL002`.", RECREATED_TOPIC)),
+    OUTBOX(
+            "outbox rows and scheduled records in an attached database",
+            Map.of(),
+            kept(UPGRADE, PROMOTION, FAILBACK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
+            kept(
+                    "Waiting rows are relayed. A batch whose outcome is unknown is parked.",
+                    LOST_DISK,
+                    LOST_COMMITS,
+                    REBUILD,
+                    RESTORE,
+                    FAILOVER)),
+    TABLES(
+            "materialized tables",
+            Map.of(),
+            kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, ADDED_PARTITIONS, OFF_AND_ON),
+            reset("The table drops the lost records, and parks a notice.", LOST_DISK),
+            kept(
+                    "It keeps the values of lost records, and parks a notice. In the mode `all`, it waits for an operator.",
+                    RESTORE,
+                    FAILOVER),
+            rejected("The table keeps its rows, and waits for an operator.", RECREATED_TOPIC)),
+    NODES(
+            "nodes, the balancer and the cluster secret",
+            Map.of(
+                    "node-features",
+                    NOT_RESTORED,
+                    "authenticating-node",
+                    NOT_RESTORED,
+                    "balancer",
+                    NOT_RESTORED,
+                    "balancer-default",
+                    RESTORED,
+                    "cluster-secret",
+                    NOT_UPLOADED),
+            kept(
+                    UPGRADE,
+                    LOST_DISK,
+                    LOST_COMMITS,
+                    REBUILD,
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK,
+                    ADDED_PARTITIONS,
+                    RECREATED_TOPIC,
+                    OFF_AND_ON),
+            reset("The restored cluster has a new id and secret. The report shows the placement.", RESTORE)),
+    FEATURE_LEVELS(
+            "feature levels",
+            Map.of("feature", RESTORED),
+            kept(
+                    LOST_DISK,
+                    LOST_COMMITS,
+                    REBUILD,
+                    RESTORE,
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK,
+                    ADDED_PARTITIONS,
+                    RECREATED_TOPIC),
+            kept("Raised once all nodes support them.", UPGRADE),
+            rejected("A level cannot be lowered.", OFF_AND_ON)),
+    BACKUPS(
+            "backups and reported losses",
+            Map.of("backup", NOT_UPLOADED, "restored-from", RESTORED, "loss", RESTORED),
+            kept(
+                    UPGRADE,
+                    LOST_DISK,
+                    LOST_COMMITS,
+                    REBUILD,
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK,
+                    ADDED_PARTITIONS,
+                    RECREATED_TOPIC,
+                    OFF_AND_ON),
+            reset(
+                    "The restored cluster begins with one backup, whose prefix the command prints. The original's stay.",
+                    RESTORE));
+
+    private final String title;
+    private final Map<String, EntryPolicy> entries;
+    private final List<Effect> effects;
+
+    StateKind(String title, Map<String, EntryPolicy> entries, Effect... effects) {
+        this.title = title;
+        this.entries = entries;
+        this.effects = List.of(effects);
+    }
+
+    public String title() {
+        return title;
+    }
+
+    /** By the name of the entry kind. */
+    public Map<String, EntryPolicy> entries() {
+        return entries;
+    }
+
+    /** @throws IllegalStateException unless the table has exactly one effect */
+    public Effect after(ClusterEvent event) {
+        List<Effect> found = effects.stream()
+                .filter(effect -> effect.events().contains(event))
+                .toList();
+        if (found.size() != 1) {
+            throw new IllegalStateException(this + " has " + found.size() + " effects for " + event);
+        }
+        return found.get(0);
+    }
+}
