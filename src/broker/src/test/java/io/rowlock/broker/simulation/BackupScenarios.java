@@ -32,28 +32,56 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 
 /** The fixture of the backup's scenarios: three simulated nodes with a bucket, and no random faults. */
 abstract class BackupScenarios {
 
-    private final QuietLog quiet = new QuietLog("io.rowlock");
-    final SimWorld world = new SimWorld(1, Durability.FSYNC, settings());
-    final SimBucket bucket = world.addBucket();
-    final SimCluster cluster = new SimCluster(world, 3);
-    final PartitionId first = new PartitionId(cluster.topic.id(), 0);
+    static final Map<String, String> COMPACTED = Map.of(
+            "cleanup.policy",
+            "compact",
+            "segment.ms",
+            "500",
+            "delete.retention.ms",
+            "500",
+            "min.cleanable.dirty.ratio",
+            "0.01");
 
-    private static Map<String, String> settings() {
+    final SimWorld world;
+    final SimBucket bucket;
+    final SimCluster cluster;
+    final PartitionId first;
+    private @Nullable QuietLog quiet;
+
+    BackupScenarios() {
+        this(1);
+    }
+
+    BackupScenarios(long seed) {
+        world = new SimWorld(seed, Durability.FSYNC, settings());
+        bucket = world.addBucket();
+        cluster = new SimCluster(world, 3);
+        first = new PartitionId(cluster.topic.id(), 0);
+    }
+
+    static Map<String, String> settings() {
         Map<String, String> settings = new HashMap<>(BackupSimulation.SETTINGS);
         settings.putAll(Map.of("log.cleaner.backoff.ms", "200", "log.cleaner.dedupe.buffer.size", "2000000"));
         return settings;
     }
 
+    @BeforeEach
+    void silenceTheLog() {
+        quiet = new QuietLog("io.rowlock");
+    }
+
     @AfterEach
     void logAgain() {
-        quiet.close();
+        Objects.requireNonNull(quiet).close();
     }
 
     void start(Map<String, String> configs) {
@@ -174,5 +202,19 @@ abstract class BackupScenarios {
                 .get(0)
                 .partitionResponses()
                 .get(0);
+    }
+
+    static Map<String, String> with(Map<String, String> configs, String name, String value) {
+        Map<String, String> next = new HashMap<>(configs);
+        next.put(name, value);
+        return next;
+    }
+
+    /** The last of the {@link #keys} for each key that is not deleted. */
+    static Map<String, String> latest(List<String> records) {
+        Map<String, String> latest = new TreeMap<>();
+        records.forEach(record -> latest.compute(
+                record.substring(0, record.indexOf('=')), (key, before) -> record.endsWith("=null") ? null : record));
+        return latest;
     }
 }

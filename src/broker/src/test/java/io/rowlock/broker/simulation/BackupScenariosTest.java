@@ -53,15 +53,7 @@ class BackupScenariosTest extends BackupScenarios {
 
     @Test
     void aDeletedKeyStaysDeletedAlthoughTheBucketWasDown() throws IOException {
-        start(Map.of(
-                "cleanup.policy",
-                "compact",
-                "segment.ms",
-                "500",
-                "delete.retention.ms",
-                "500",
-                "min.cleanable.dirty.ratio",
-                "0.01"));
+        start(COMPACTED);
         produce("deleted", "value");
         advance(3);
         setBucketDown(true);
@@ -127,6 +119,18 @@ class BackupScenariosTest extends BackupScenarios {
         advance(10);
 
         assertRetryIsRecognized();
+    }
+
+    @Test
+    void aLeaderThatStartsFromTheBucketRecognizesARetry() {
+        start(BackupSimulation.TIERED);
+        evictAnIdempotentBatch();
+        overwrite(5);
+        loseAllDisks();
+
+        assertThat(leader().leaderLog().startOffset()).isPositive();
+        assertThat(send(idempotentBatch()).baseOffset()).isZero();
+        assertThat(leader().endOffset()).isEqualTo(6);
     }
 
     @Test

@@ -86,7 +86,14 @@ final class SimBrokerProcess {
                 new Membership(store, clock, process, registration(), BrokerEpochFile.open(disk, DATA), new Watch());
         SimBucket bucket = world.bucket();
         this.broker = new Broker(
-                new BrokerConfig(node.id, world.durability(), 0, BrokerSettings.of(world.settings), 1)
+                new BrokerConfig(
+                                node.id,
+                                world.durability(),
+                                0,
+                                bucket == null
+                                        ? BrokerSettings.of(world.settings)
+                                        : BrokerSettings.of(world.settings).withBucket(),
+                                1)
                         .withJournal(JOURNAL)
                         .withBackup(bucket == null ? null : bucket.configOf(node.id, process)),
                 new BrokerPorts(clock, process, random, new MapLogLevels()),

@@ -86,7 +86,7 @@ final class SimClient {
         private @Nullable PeerConnection connection;
 
         Line(int node) {
-            network.connect(SimWorld.machine(node), SimWorld.CLIENT_PORT, CONNECT_LIMIT)
+            network.connect(world.machine(node), SimWorld.CLIENT_PORT, CONNECT_LIMIT)
                     .whenComplete((opened, failure) -> {
                         if (failure != null) {
                             lines.remove(node, this);

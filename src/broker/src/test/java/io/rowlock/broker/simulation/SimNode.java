@@ -38,7 +38,7 @@ final class SimNode {
     }
 
     String machine() {
-        return SimWorld.machine(id);
+        return world.machine(id);
     }
 
     /** The running process, or null. */

@@ -25,8 +25,8 @@ final class SimWorld {
     private static final Duration NETWORK_DELAY_MAX = Duration.ofMillis(8);
     private static final int WITH_GROUPS_PER_MILLE = 300;
 
-    final SimClock clock = new SimClock();
-    final SimScheduler scheduler = new SimScheduler(clock);
+    final SimClock clock;
+    final SimScheduler scheduler;
     final SimRandom random;
     final SimNetwork network;
     final InMemoryMetadataStore store;
@@ -49,6 +49,7 @@ final class SimWorld {
     final boolean hasLinks;
 
     private final long seed;
+    private final String machinePrefix;
     private Durability durability;
     private boolean everUnsynced;
     private @Nullable SimBucket bucket;
@@ -60,10 +61,24 @@ final class SimWorld {
     }
 
     SimWorld(long seed, Durability durability, Map<String, String> settings, boolean hasLinks) {
+        this(seed, durability, settings, hasLinks, null);
+    }
+
+    /** @param neighbor another cluster with another seed, whose time and network this one shares */
+    SimWorld(
+            long seed,
+            Durability durability,
+            Map<String, String> settings,
+            boolean hasLinks,
+            @Nullable SimWorld neighbor) {
+        this.clock = neighbor == null ? new SimClock() : neighbor.clock;
+        this.scheduler = neighbor == null ? new SimScheduler(clock) : neighbor.scheduler;
+        this.machinePrefix = neighbor == null ? "node-" : "site-" + seed + "-node-";
         this.hasLinks = hasLinks;
         this.seed = seed;
         this.random = new SimRandom(seed);
-        this.network = new SimNetwork(scheduler, random.split(), NETWORK_DELAY_MAX);
+        this.network =
+                neighbor == null ? new SimNetwork(scheduler, random.split(), NETWORK_DELAY_MAX) : neighbor.network;
         this.store = new InMemoryMetadataStore(clock, random.split());
         this.groupStore = new InMemoryCoordinatorStore(store, clock);
         this.durability = durability;
@@ -109,8 +124,8 @@ final class SimWorld {
         return everUnsynced;
     }
 
-    static String machine(int nodeId) {
-        return "node-" + nodeId;
+    String machine(int nodeId) {
+        return machinePrefix + nodeId;
     }
 
     /** An independent random source for the part {@code name}, which other parts cannot affect. */

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.PartitionIndex;
-import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.Reassignment;
@@ -348,33 +347,5 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         FailingSection section = new FailingSection(precedesRecords);
         bucket.sections.add(section);
         return section;
-    }
-
-    /** Keeps manifests from being written. The leaders still flush, unless the section precedes the records. */
-    private static final class FailingSection implements BackupSection {
-        private final boolean precedesRecords;
-        boolean failing;
-
-        FailingSection(boolean precedesRecords) {
-            this.precedesRecords = precedesRecords;
-        }
-
-        @Override
-        public String name() {
-            return "failing";
-        }
-
-        @Override
-        public boolean precedesRecords() {
-            return precedesRecords;
-        }
-
-        @Override
-        public byte[] read(MetadataImage image) throws IOException {
-            if (failing) {
-                throw new IOException("the section cannot be read");
-            }
-            return new byte[1];
-        }
     }
 }

@@ -23,7 +23,7 @@ public class NodeSections {
 
     private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
-    private interface Reader {
+    interface Reader {
         byte[] read(MetadataImage image) throws IOException;
     }
 
@@ -44,11 +44,15 @@ public class NodeSections {
 
     /** The sections can be read once the registry has started. */
     public List<BackupSection> all(BrokerSettings settings) {
+        return of(settings, image -> readOffsets(), image -> readSchemas());
+    }
+
+    static List<BackupSection> of(BrokerSettings settings, Reader offsets, Reader schemas) {
         return List.of(
                 new Section(SettingsSection.NAME, false, image -> SettingsSection.encode(StartupSettings.of(settings))),
-                new Section(OffsetsSection.NAME, true, image -> readOffsets()),
+                new Section(OffsetsSection.NAME, true, offsets),
                 new Section(MetadataSection.NAME, false, MetadataSection::encode),
-                new Section(SCHEMAS, false, image -> readSchemas()));
+                new Section(SCHEMAS, false, schemas));
     }
 
     /** Opens a connection of its own, because elections and offset commits would wait for a pooled one. */

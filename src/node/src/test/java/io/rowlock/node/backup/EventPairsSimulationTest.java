@@ -1,0 +1,69 @@
+package io.rowlock.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.broker.cluster.state.ClusterEvent;
+import io.rowlock.testkit.Mutant;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
+import io.rowlock.testkit.seed.Simulation;
+import io.rowlock.testkit.tier.SafetyTier;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EventPairsSimulationTest {
+    private static final List<String> EVENTS =
+            Stream.of(ClusterEvent.values()).map(Enum::name).toList();
+
+    private final QuietLog quiet = new QuietLog("io.rowlock");
+
+    @AfterEach
+    void logAgain() {
+        quiet.close();
+    }
+
+    /** The fixed seeds are all pairs. Higher ones add a third event. */
+    @Test
+    @Simulation
+    void anApplicationContinuesAfterAnyTwoEvents() throws InterruptedException {
+        int count = EVENTS.size();
+        Set<List<String>> passed = ConcurrentHashMap.newKeySet();
+        Seeds seeds = Seeds.of(count * count);
+        seeds.run(
+                seed -> {
+                    List<String> events = LongStream.iterate(seed, rest -> rest / count)
+                            .limit(seed < (long) count * count ? 2 : 3)
+                            .mapToObj(rest -> EVENTS.get(Math.floorMod(rest, count)))
+                            .toList();
+                    new SimulatedBackups().accept(events, seed);
+                    return events;
+                },
+                passed::add);
+        assertThat(passed).hasSizeGreaterThanOrEqualTo(seeds.includeTheFixedOnes() ? count * count : 1);
+    }
+
+    @SafetyTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = ';', textBlock = """
+        share offsets are not copied; FAILOVER; [jobs]; broker.group.CopiedShareOffsets; changes.isEmpty(); true
+        positions stay; RESTORE; [problems after RESTORE]; broker.outbox.PositionRewind; lowered.isEmpty(); true
+        a table drops its rows; RESTORE; [table]; broker.outbox.sink.SinkPlan; !isTable || keepsRows; !isTable
+        startup settings are lost; RESTORE; OFFSET_OUT_OF_RANGE; node.backup.RestorePlan; putAll(addedSettings()); clear()
+        """)
+    @SuppressWarnings("unchecked") // The mutant is a SimulatedBackups.
+    void findsAPlantedBug(String bug, String event, String symptom, String className, String from, String to)
+            throws Exception {
+        ObjLongConsumer<List<String>> mutant = new Mutant("io.rowlock", new Mutant.Change(className, from, to))
+                .create(SimulatedBackups.class, ObjLongConsumer.class);
+        assertThatThrownBy(() -> mutant.accept(List.of(event), 0)).as(bug).hasMessageContaining(symptom);
+    }
+}
