@@ -38,6 +38,7 @@ record BackupCopy(Backup backup, Bucket target, Clock clock, PrintWriter out) {
             }
         }
         return new ExtentWalk(source, backup.metadata(), clock, out)
+                .rebuildingPagesIn(target)
                 .run(backup.manifest().partitions(), partition -> {
                     Set<String> present = resumes ? keys(target.keys().partition(partition)) : Set.of();
                     return extent -> {

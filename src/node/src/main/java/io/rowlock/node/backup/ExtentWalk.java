@@ -4,6 +4,7 @@ import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.PageRebuild;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /** Visits the pages and chunks of partitions in parallel, prints the progress, and continues after damage. For one walk. */
 final class ExtentWalk {
@@ -36,6 +38,7 @@ final class ExtentWalk {
     private final Bucket bucket;
     private final MetadataImage metadata;
     private final Clock clock;
+    private @Nullable Bucket rebuiltPages;
     private final PrintWriter out;
     private final Set<String> damage = new ConcurrentSkipListSet<>();
     private final AtomicLong visited = new AtomicLong();
@@ -48,6 +51,12 @@ final class ExtentWalk {
         this.metadata = metadata;
         this.clock = clock;
         this.out = out;
+    }
+
+    /** Builds lost pages again in this bucket, instead of visiting them. */
+    ExtentWalk rebuildingPagesIn(Bucket target) {
+        rebuiltPages = target;
+        return this;
     }
 
     /** Returns a sentence for each damaged or missing object. */
@@ -78,7 +87,13 @@ final class ExtentWalk {
                 try {
                     walk(partition, bucket.readPage(partition, extent), visitor, requests);
                 } catch (DamagedObjectException e) {
-                    record(partition, extent, e);
+                    List<Extent> children = rebuiltPages == null
+                            ? List.of()
+                            : new PageRebuild(bucket, partition, extent).writeTo(rebuiltPages);
+                    if (children.isEmpty()) {
+                        record(partition, extent, e);
+                    }
+                    walk(partition, children, visitor, requests);
                     continue;
                 }
             }

@@ -171,6 +171,16 @@ class RestoreTest {
     }
 
     @Test
+    void aLostPageCostsNoRecord() throws Exception {
+        sample.store.delete(sample.store.keys().stream()
+                .filter(key -> key.endsWith(".page"))
+                .toList());
+
+        assertThat(copy(sample.read())).isEmpty();
+        assertThat(batches(new Bucket(target, "new"), sample.orders)).hasSize(SampleBackup.ORDERS_END);
+    }
+
+    @Test
     void aTransactionWhoseAbortMarkerIsLostStaysAborted() throws IOException {
         Bucket bucket = new Bucket(target, "new");
         PartitionIndex index = PartitionIndex.EMPTY;

@@ -144,17 +144,24 @@ public final class Bucket {
 
     /** @param children consecutive, and of one level */
     Extent writePage(PartitionId partition, List<Extent> children, long generation, long nonce) throws IOException {
-        byte[] content = Encoding.encode(children, (all, out) -> Encoding.writeList(all, Extent::write, out));
-        Extent page = new Extent(
+        Extent page = pageOf(children, generation, nonce);
+        store.put(keys.extent(partition, page), List.of(contentOf(children)));
+        return page;
+    }
+
+    static byte[] contentOf(List<Extent> children) {
+        return Encoding.encode(children, (all, out) -> Encoding.writeList(all, Extent::write, out));
+    }
+
+    static Extent pageOf(List<Extent> children, long generation, long nonce) {
+        return new Extent(
                 children.get(0).level() + 1,
                 children.get(0).start(),
                 children.get(children.size() - 1).end(),
                 children.stream().mapToLong(Extent::bytes).sum(),
                 children.stream().mapToLong(Extent::maxTimestamp).max().orElseThrow(),
                 1 + children.stream().mapToLong(Extent::objects).sum(),
-                idOf(content, generation, nonce));
-        store.put(keys.extent(partition, page), List.of(content));
-        return page;
+                idOf(contentOf(children), generation, nonce));
     }
 
     public ChunkFooter readFooter(PartitionId partition, Extent chunk) throws IOException {

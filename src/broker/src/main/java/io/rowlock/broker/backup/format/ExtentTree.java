@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Searches and changes the {@link PartitionIndex} of one partition. It blocks if it needs a page. Not thread-safe. */
 public final class ExtentTree {
 
-    private static final int PAGE_EXTENTS = 16;
+    static final int PAGE_EXTENTS = 16;
 
     /** Receives extents. */
     public interface Visitor {

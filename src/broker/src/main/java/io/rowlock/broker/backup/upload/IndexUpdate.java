@@ -2,9 +2,11 @@ package io.rowlock.broker.backup.upload;
 
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkWriter;
+import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.ExtentTree;
 import io.rowlock.broker.backup.format.KeyRange;
+import io.rowlock.broker.backup.format.PageRebuild;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.backup.state.BucketContext;
@@ -115,17 +117,30 @@ final class IndexUpdate {
         PartitionIndex index = before;
         while (retention.deleteEnabled() && !index.extents().isEmpty()) {
             Extent first = index.extents().get(0);
-            boolean expired = retention.millis() != RetentionConfig.UNLIMITED
-                    && first.maxTimestamp() >= 0
-                    && node.clock().wallMillis() - first.maxTimestamp() > retention.millis();
             boolean excess = retention.bytes() != RetentionConfig.UNLIMITED
                     && index.bytes() - first.bytes() >= retention.bytes();
-            if (!expired && !excess) {
+            if (!hasExpired(first, retention) && !excess) {
                 break;
             }
-            index = tree.dropBefore(index, first.end());
+            long expiredEnd = index.extents().stream()
+                    .takeWhile(each -> hasExpired(each, retention))
+                    .mapToLong(Extent::end)
+                    .max()
+                    .orElse(first.end());
+            try {
+                index = tree.dropBefore(index, expiredEnd);
+            } catch (DamagedObjectException reportedByTheAudit) {
+                // A lost page delays retention until it has expired itself, and must not stop the uploads.
+                break;
+            }
         }
         return index;
+    }
+
+    private boolean hasExpired(Extent extent, RetentionConfig retention) {
+        return retention.millis() != RetentionConfig.UNLIMITED
+                && extent.maxTimestamp() >= 0
+                && node.clock().wallMillis() - extent.maxTimestamp() > retention.millis();
     }
 
     /**
@@ -152,8 +167,21 @@ final class IndexUpdate {
                 : tree.fold(chunk.upload(node.bucket(), id, generation, node.nonce()), generation, node::nonce);
     }
 
+    /** Writes the lost pages again whose extents exist, and returns the objects that are still missing. */
+    List<Extent> rebuildPages(PartitionIndex index) throws IOException {
+        List<Extent> missing = findMissing(index);
+        boolean rebuilt = false;
+        for (Extent extent : missing) {
+            rebuilt |= !extent.isChunk()
+                    && !new PageRebuild(node.bucket(), id, extent)
+                            .writeTo(node.bucket())
+                            .isEmpty();
+        }
+        return rebuilt ? findMissing(index) : missing;
+    }
+
     /** Returns the objects of the index that the bucket lacks, in offset order. */
-    List<Extent> findMissing(PartitionIndex index) throws IOException {
+    private List<Extent> findMissing(PartitionIndex index) throws IOException {
         Bucket bucket = node.bucket();
         Set<Extent> missing = new LinkedHashSet<>();
         String after = "";

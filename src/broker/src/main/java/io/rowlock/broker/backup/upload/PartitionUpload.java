@@ -290,6 +290,7 @@ final class PartitionUpload {
             boolean accepted = accept(before, next, generation);
             if (accepted) {
                 losses.addAll(update.losses);
+                update.losses.forEach(loss -> LOG.log(System.Logger.Level.WARNING, loss));
                 trimDue &= repairs || forFlush != flush;
             }
             return !accepted || !next.equals(before);
@@ -298,7 +299,7 @@ final class PartitionUpload {
 
     private boolean check(IndexUpdate update, UploadProgress before) throws IOException {
         long began = node.clock().monotonicNanos();
-        List<Extent> missing = update.findMissing(before.index());
+        List<Extent> missing = update.rebuildPages(before.index());
         long ended = node.clock().monotonicNanos();
         synchronized (this) {
             checkDue = !accept(before, before.withMissing(missing), NO_GENERATION);
