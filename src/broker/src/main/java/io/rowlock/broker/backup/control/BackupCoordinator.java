@@ -18,7 +18,6 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.ports.async.Stages;
@@ -122,7 +121,7 @@ public final class BackupCoordinator {
                         : publish(
                                         state.manifest(),
                                         timeline,
-                                        new ManifestRound.Result(base, state.problem(), state.audit(), List.of()))
+                                        new ManifestRound.Result(base, state.problem(), state.audit()))
                                 .thenApply(done -> base))
                 .thenCompose(base -> collect(base, state.audit())
                         .thenCompose(
@@ -228,7 +227,7 @@ public final class BackupCoordinator {
                             && entries.get(ProducerIdFloor.STORED) == timeline;
                     if (follows) {
                         next.storeIn(entries);
-                        Loss.report(entries, result.losses());
+
                         DeletedRecords.remove(entries, deleted);
                         if (farAhead) {
                             ManifestAdoption.keepUnknownPartitions(entries, keepUntil);

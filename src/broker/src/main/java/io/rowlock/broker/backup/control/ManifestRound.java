@@ -51,7 +51,7 @@ final class ManifestRound {
     private static final Duration FLUSH_TIME_MAX = Duration.ofMinutes(1);
 
     /** @param problem what the manifest lacks, or empty */
-    record Result(Manifest manifest, String problem, AuditState audit, List<Loss> losses) {}
+    record Result(Manifest manifest, String problem, AuditState audit) {}
 
     private final BucketContext node;
     private final ClusterAccess cluster;
@@ -64,7 +64,6 @@ final class ManifestRound {
     private final Map<Integer, String> absences = new ConcurrentHashMap<>();
     private final Set<PartitionId> damaged = new HashSet<>();
     private final List<String> damage = new ArrayList<>();
-    private final List<Loss> losses = new ArrayList<>();
 
     ManifestRound(
             BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier, ObjectAudit.Result audit) {
@@ -81,7 +80,25 @@ final class ManifestRound {
     CompletionStage<Result> run() {
         return poll(FIRST_POLL)
                 .thenCompose(done -> cluster.catchUp().get())
+                .thenCompose(current -> storeLosses())
                 .thenCompose(current -> node.run(node.config().pools().control(), this::write));
+    }
+
+    /** Precedes the manifest, which another node may adopt. A leader forgets a loss once a manifest has its index. */
+    private CompletionStage<Boolean> storeLosses() {
+        List<Loss> losses = new ArrayList<>();
+        offers.forEach((partition, offer) -> {
+            TopicInfo topic = node.image().topic(partition.topicId());
+            if (topic != null) {
+                offer.losses().forEach(message -> losses.add(new Loss("the backup", topic.name(), message)));
+            }
+        });
+        return losses.isEmpty()
+                ? CompletableFuture.completedFuture(false)
+                : cluster.update(entries -> {
+                    Loss.report(entries, losses);
+                    return true;
+                });
     }
 
     /** Queries the leaders until all have flushed. */
@@ -165,7 +182,7 @@ final class ManifestRound {
         String problem = Stream.of(summary(damage), summary(behind), Optional.ofNullable(audit.failure()))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining("; "));
-        return new Result(manifest, problem, new AuditState(audit.state().cursor(), damaged), losses);
+        return new Result(manifest, problem, new AuditState(audit.state().cursor(), damaged));
     }
 
     private static Optional<String> summary(List<String> all) {
@@ -176,9 +193,7 @@ final class ManifestRound {
     }
 
     private void noteDamage(TopicInfo topic, PartitionId partition, @Nullable UploadedPartition offer) {
-        if (offer != null) {
-            offer.losses().forEach(message -> losses.add(new Loss("the backup", topic.name(), message)));
-        }
+
         if (!audit.state().damaged().contains(partition)) {
             return;
         }
