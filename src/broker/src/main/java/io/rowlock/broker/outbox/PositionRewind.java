@@ -1,13 +1,24 @@
 package io.rowlock.broker.outbox;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.ports.async.Stages;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.ListOffsetsRequest;
+import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
+import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
+import io.rowlock.protocol.message.ListOffsetsResponse;
+import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -20,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * which {@code rowlock.consume} would take for processed.
  */
 final class PositionRewind {
+
+    /** For this long after a divergence, an application may still have consumed from the former cluster. */
+    private static final long OVERLAP_MILLIS = Duration.ofDays(1).toMillis();
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final String name;
     private final OutboxSource source;
@@ -59,16 +75,78 @@ final class PositionRewind {
         // Ages do not depend on the database's clock being right. A slow response only makes a position look newer.
         long now = environment.clock().wallMillis();
         Map<ConsumerPosition, Long> lowered = new LinkedHashMap<>();
+        Set<ConsumerPosition> doubtful = new LinkedHashSet<>();
         for (ConsumerPosition position : positions) {
             for (Divergence divergence : applied.getOrDefault(position.topic(), List.of())) {
+                if (!mayHavePassed(position, divergence)) {
+                    continue;
+                }
                 if (now - position.age().toMillis() < divergence.atMillis()
-                        && (position.topicId() == null
-                                || divergence.formerTopicId().equals(position.topicId()))
-                        && divergence.isPassedBy(position.partition(), position.nextOffset(), position.leaderEpoch())) {
+                        || divergence.follows(position.partition(), position.leaderEpoch())) {
                     lowered.merge(position, divergence.end(position.partition()), Math::min);
+                } else if (position.leaderEpoch() < 0 && now - divergence.atMillis() < OVERLAP_MILLIS) {
+                    doubtful.add(position);
                 }
             }
         }
+        if (doubtful.isEmpty()) {
+            return lower(lowered);
+        }
+        // A former leader, which an outdated image would name, may end before a valid position.
+        return environment
+                .refresh()
+                .get()
+                .thenCompose(current -> Stages.forEach(
+                        doubtful,
+                        position -> logEnd(position)
+                                .thenAcceptAsync(
+                                        end -> {
+                                            if (end < position.nextOffset()) {
+                                                lowered.merge(position, end, Math::min);
+                                            }
+                                        },
+                                        thread)))
+                .thenCompose(checked -> lower(lowered));
+    }
+
+    private static boolean mayHavePassed(ConsumerPosition position, Divergence divergence) {
+        return (position.topicId() == null || divergence.formerTopicId().equals(position.topicId()))
+                && position.nextOffset() > divergence.end(position.partition())
+                && divergence.mayFollow(position.partition(), position.leaderEpoch());
+    }
+
+    /** The position itself if this node does not know the partition. */
+    private CompletionStage<Long> logEnd(ConsumerPosition position) {
+        TopicInfo topic = environment.image().get().topic(position.topic());
+        PartitionInfo partition = topic == null ? null : topic.partition(position.partition());
+        if (partition == null) {
+            return CompletableFuture.completedFuture(position.nextOffset());
+        }
+        var latest = new ListOffsetsPartition()
+                .setPartitionIndex(partition.index())
+                .setCurrentLeaderEpoch(partition.leaderEpoch())
+                .setTimestamp(-1);
+        var request = new ListOffsetsRequest()
+                .setReplicaId(-1)
+                .setTopics(
+                        List.of(new ListOffsetsTopic().setName(position.topic()).setPartitions(List.of(latest))));
+        return environment
+                .peers()
+                .send(partition.leader(), ApiKey.LIST_OFFSETS, request, ListOffsetsResponse.class, TIMEOUT)
+                .handle((response, failure) -> {
+                    var result = failure == null
+                            ? response.topics().get(0).partitions().get(0)
+                            : null;
+                    if (result == null || result.errorCode() != 0) {
+                        throw new IllegalStateException(
+                                "after a restore or a failover, the positions are compared with their partitions, and one of those has no working leader",
+                                failure);
+                    }
+                    return result.offset();
+                });
+    }
+
+    private CompletionStage<Void> lower(Map<ConsumerPosition, Long> lowered) {
         if (lowered.isEmpty()) {
             return CompletableFuture.completedFuture(null);
         }

@@ -162,9 +162,14 @@ public final class EventSequence {
 
     private void restore() throws IOException, InterruptedException {
         stopBackup();
-        loseSite();
         SimSite target = newSite();
-        backups.restore(site, target);
+        if (site.world.random.chance(500)) {
+            loseSite();
+            backups.restore(site, target);
+        } else {
+            backups.restore(site, target);
+            loseSite();
+        }
         moveTo(target);
     }
 

@@ -87,15 +87,16 @@ record RestorePlan(Backup backup, RestoreOptions options) {
     /** Where each topic leaves the original's history, by topic id. A linked topic continues that of its source. */
     Map<UUID, Divergence> divergences(long nowMillis) {
         return image().topics().stream()
-                .filter(topic -> !LinkedTopic.isLinked(topic.configs()))
                 .collect(Collectors.toMap(
                         TopicInfo::id,
                         topic -> new Divergence(
                                 topic.id(),
                                 nowMillis,
                                 topic.partitions().stream()
-                                        .map(each ->
-                                                index(topic.id(), each.index()).recordsEnd())
+                                        .map(each -> LinkedTopic.isLinked(topic.configs())
+                                                ? Divergence.NO_END
+                                                : index(topic.id(), each.index())
+                                                        .recordsEnd())
                                         .toList(),
                                 topic.partitions().stream()
                                         .map(PartitionInfo::leaderEpoch)

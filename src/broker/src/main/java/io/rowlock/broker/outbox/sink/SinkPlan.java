@@ -57,7 +57,10 @@ final class SinkPlan {
         changes = new SinkChanges(topic.id());
         isTable = sink.mode() != Sink.Mode.INTAKE;
         if (topic.id().equals(sink.topicId())) {
-            start = sink.positions();
+            start = new TreeMap<>(sink.positions());
+            if (isTable && !restores.isEmpty()) {
+                sink.positions().forEach((partition, position) -> restartIfLost(topic, partition, position));
+            }
             return;
         }
         start = new TreeMap<>();
@@ -69,6 +72,15 @@ final class SinkPlan {
             throw new IllegalStateException(
                     "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
                             + " and call rowlock.materialize again");
+        }
+    }
+
+    /** A partition that was added after the backup begins at offset 0 if it is added again. */
+    private void restartIfLost(TopicInfo topic, int partition, Position position) {
+        if (topic.partition(partition) == null && position.nextOffset() > 0) {
+            Position first = truncate(partition, position, 0, 0, true);
+            start.put(partition, first);
+            changes.positions().put(partition, first);
         }
     }
 
@@ -137,9 +149,7 @@ final class SinkPlan {
     }
 
     private boolean precedesRestore(int partition, Position position) {
-        return restores.stream()
-                .anyMatch(each -> partition < each.ends().size()
-                        && each.isPassedBy(partition, position.nextOffset(), position.leaderEpoch()));
+        return restores.stream().anyMatch(each -> each.mayFollow(partition, position.leaderEpoch()));
     }
 
     /** @param keepsRows true after a restore or a failover, when the table may have the only copy of the lost records */

@@ -42,14 +42,21 @@ public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, Lis
                     .sorted(Comparator.comparingLong(Divergence::atMillis))
                     .collect(Collectors.groupingBy(Divergence::formerTopicId)));
 
+    /** The end of a partition that a link still copies, and that so continues its former history. */
+    public static final long NO_END = Long.MAX_VALUE;
+
     public long end(int partition) {
         return partition < ends.size() ? ends.get(partition) : 0;
     }
 
-    /** Whether a position with this leader epoch, or -1, may have passed records that only the former history has. */
-    public boolean isPassedBy(int partition, long nextOffset, int leaderEpoch) {
-        return nextOffset > end(partition)
-                && (partition >= firstEpochs.size() || leaderEpoch < firstEpochs.get(partition));
+    /** Whether a record with this leader epoch, or -1, may belong to the former history. */
+    public boolean mayFollow(int partition, int leaderEpoch) {
+        return partition >= firstEpochs.size() || leaderEpoch < firstEpochs.get(partition);
+    }
+
+    /** Whether the leader epoch proves that. */
+    public boolean follows(int partition, int leaderEpoch) {
+        return leaderEpoch >= 0 && partition < firstEpochs.size() && mayFollow(partition, leaderEpoch);
     }
 
     /** The restores of one topic. */
@@ -70,7 +77,9 @@ public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, Lis
             LinkedTopic link = LinkedTopic.of(topic.configs());
             long failedOverAt = LinkedTopic.failoverMillis(topic.configs());
             if (link != null && link.state().isFinal() && failedOverAt >= 0) {
-                own.add(new Divergence(link.sourceTopicId(), failedOverAt, link.copiedEnds(), List.of()));
+                // A position has the local id if a restore has undone an earlier promotion.
+                Stream.of(link.sourceTopicId(), topic.id())
+                        .forEach(id -> own.add(new Divergence(id, failedOverAt, link.copiedEnds(), List.of())));
             } else if (link == null && own.isEmpty() && restoredAt >= 0) {
                 own.add(new Divergence(topic.id(), restoredAt, List.of(), List.of()));
             }
