@@ -43,6 +43,15 @@ class LinkReportsTest extends LinkScenario {
     }
 
     @Test
+    void whatAnAddedPartitionHasDeletedIsALoss() {
+        start();
+        source.addPartition(7);
+        advance(10);
+
+        assertThat(problems()).singleElement().asString().contains("topic-3", "offsets 0 to 6");
+    }
+
+    @Test
     void whatWasDeletedBeforeTheLinkIsNoLoss() {
         source.createTopic(source.topic, cluster.topic.partitions(), 100);
         start();
@@ -68,6 +77,7 @@ class LinkReportsTest extends LinkScenario {
         advance(10);
         assertThat(problems()).singleElement().asString().contains("group group", "used here too");
         cluster.nodes.forEach(node -> source.setReachable(node, false));
+        cluster.node(1).kill();
         advance(60);
         assertThat(alter(LinkOperation.FAILOVER).findings().toString()).contains("used here too");
     }

@@ -96,6 +96,13 @@ final class SimSource {
         ids.put(name, random.uuid());
     }
 
+    void addPartition(long logStart) {
+        topics.put(
+                topic,
+                Stream.concat(logs().stream(), Stream.of(new SimSourceLog(logStart)))
+                        .toList());
+    }
+
     UUID idOf(String name) {
         return isOld ? SourceTopics.NO_ID : Objects.requireNonNull(ids.get(name));
     }

@@ -20,6 +20,8 @@ final class Findings {
     /** The subject of a failure that affects the whole link. */
     static final String SOURCE = "source";
 
+    static final String HIDDEN_GROUPS = "hidden groups";
+
     private static final System.Logger LOG = System.getLogger(Findings.class.getName());
     private static final String PROMOTED = "promoted topic ";
 
@@ -34,6 +36,10 @@ final class Findings {
     /** A problem that does not hold back a promotion, because waiting would not solve it. */
     static LinkFinding uncopied(String subject, String message) {
         return blocking(UNCOPIED + subject, message);
+    }
+
+    static boolean isAboutHiddenGroups(LinkFinding finding) {
+        return finding.subject().equals(HIDDEN_GROUPS);
     }
 
     static boolean isUncopied(LinkFinding finding) {
@@ -102,7 +108,7 @@ final class Findings {
                 .thenApply(hides -> hides
                         ? List.of(
                                 note(
-                                        "groups",
+                                        HIDDEN_GROUPS,
                                         "the source hides the groups that the link's user may not describe, and they are not copied. Name each group, or grant Describe on the cluster"))
                         : List.of());
     }

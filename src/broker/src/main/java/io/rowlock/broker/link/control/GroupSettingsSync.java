@@ -85,10 +85,10 @@ final class GroupSettingsSync {
 
     /** Returns the source's values of the groups that need a change. */
     private Map<String, Map<String, String>> compare(SourceGroupSettings source) {
-        if (source.listDenied()) {
+        if (source.listDenied() && !client.settings().groups().isLiteral()) {
             findings.add(
                     Findings.note(
-                            "groups",
+                            Findings.HIDDEN_GROUPS,
                             "only the settings of named groups and of active share groups are copied. For all, grant the link's user DescribeConfigs on the cluster and on the groups"));
         }
         // Other groups' settings do not decide which records they get.
@@ -97,16 +97,17 @@ final class GroupSettingsSync {
                         findings.add(Findings.note(Findings.group(group), "its settings are not copied: " + cause)
                                 .setBlocking(shareGroups.contains(group))));
         Map<String, Map<String, String>> changed = new TreeMap<>();
-        source.values().forEach((group, values) -> {
+        Map<String, Map<String, String>> all = new TreeMap<>(source.values());
+        GroupOverrides.of(node.image()).groupIds().stream()
+                .filter(client.settings().groups())
+                .filter(group -> !source.listDenied() && !source.failed().containsKey(group))
+                .forEach(group -> all.putIfAbsent(group, Map.of()));
+        all.forEach((group, values) -> {
             Map<String, String> usable = usable(group, values);
             if (!usable.equals(seen(node.image().entries().get(SEEN), group))) {
                 changed.put(group, usable);
-            } else if (!GroupOverrides.of(node.image())
-                    .valuesOf(group)
-                    .entrySet()
-                    .containsAll(usable.entrySet())) {
-                findings.add(Findings.note(
-                        Findings.group(group), "its settings were changed here, and differ from the source's"));
+            } else if (!GroupOverrides.of(node.image()).valuesOf(group).equals(usable)) {
+                findings.add(Findings.note(Findings.group(group), "its settings here differ from the source's"));
             }
         });
         if (GroupOverrides.of(node.image()).valueCount()

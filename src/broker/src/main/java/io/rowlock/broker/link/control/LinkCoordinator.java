@@ -163,6 +163,9 @@ public final class LinkCoordinator {
 
     public synchronized void report(AlertSink alerts) {
         sessions.forEach((name, session) -> {
+            session.hiddenGroups()
+                    .forEach(each -> alerts.report(
+                            AlertKind.RISKY_SETTING, "", "In the link " + name + ", " + each.message() + "."));
             LinkDefinition link = LinkDefinition.in(node.image()).get(name);
             if (link != null && !node.ports().keys().protects(link)) {
                 alerts.report(

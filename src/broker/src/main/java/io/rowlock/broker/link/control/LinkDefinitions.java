@@ -181,6 +181,7 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
             new CopiedAcls(name).release(entries);
             RemovedDenies.forget(entries, name);
             GroupSettingsSync.forget(entries, name);
+            LastingFindings.forget(entries, name);
         });
     }
 

@@ -47,9 +47,10 @@ final class LinkSession {
     private final OutageLogger passes;
     private final OutageLogger reports;
     private final OutageLogger encryption;
+    private final LastingFindings lasting;
 
     private volatile List<LinkFinding> findings = List.of();
-    private volatile List<LinkFinding> lastProblems = List.of();
+
     private volatile SourceSync.Copied copied = new SourceSync.Copied(0, -1);
     private volatile @Nullable DescribedLink status;
     private volatile boolean closed;
@@ -62,6 +63,7 @@ final class LinkSession {
     LinkSession(LinkEnvironment node, String name) {
         this.node = node;
         this.name = name;
+        this.lasting = new LastingFindings(node, name);
         this.passes = new OutageLogger(node.clock(), LOG, "Reading the source of link " + name);
         this.reports = new OutageLogger(node.clock(), LOG, "Storing the status of link " + name);
         this.encryption = new OutageLogger(node.clock(), LOG, "Encrypting the credentials of link " + name);
@@ -146,11 +148,8 @@ final class LinkSession {
                     case FAILED_OVER -> CompletableFuture.completedFuture(List.<LinkFinding>of());
                     case PAUSED -> sync().sampleEnds().thenApply(ends -> List.<LinkFinding>of());
                     case RUNNING, PROMOTED ->
-                        inTurn(current -> current.run(null)).thenApply(found -> {
-                            lastProblems =
-                                    found.stream().filter(LinkFinding::blocking).toList();
-                            return found;
-                        });
+                        inTurn(current -> current.run(null))
+                                .thenCompose(found -> lasting.onPass(found).thenApply(stored -> found));
                 })
                 .handle((found, failure) -> {
                     if (failure == null) {
@@ -187,6 +186,11 @@ final class LinkSession {
         return failure == null;
     }
 
+    /** Says which groups, or settings of groups, the link cannot see. */
+    Stream<LinkFinding> hiddenGroups() {
+        return findings.stream().filter(Findings::isAboutHiddenGroups);
+    }
+
     /** Why the credentials are not encrypted although this node has a key, or null. */
     @Nullable
     String encryptionFailure() {
@@ -195,7 +199,7 @@ final class LinkSession {
 
     /** What the link could not copy when it last reached the source. A failover loses it. */
     List<LinkFinding> lastProblems() {
-        return Stream.concat(lastProblems.stream(), Findings.ofSkippedRecords(node.image(), name).stream())
+        return Stream.concat(lasting.list().stream(), Findings.ofSkippedRecords(node.image(), name).stream())
                 .toList();
     }
 

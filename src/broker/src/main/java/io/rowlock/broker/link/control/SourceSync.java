@@ -168,9 +168,7 @@ final class SourceSync {
                         return new GroupSettingsSync(node, client, reading.shareGroups()).run(false);
                     })
                     .thenAccept(findings::addAll)
-                    .thenCompose(done -> last
-                            ? Findings.ofHiddenGroups(groups).thenAccept(findings::addAll)
-                            : CompletableFuture.completedFuture(null));
+                    .thenCompose(done -> Findings.ofHiddenGroups(groups).thenAccept(findings::addAll));
         }
 
         private CompletionStage<Void> afterTopics(SourceTopics source, boolean synced) {

@@ -30,6 +30,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -190,9 +192,32 @@ final class TopicSync {
         return node.store()
                 .createTopics(created)
                 .thenAccept(results -> reportTakenNames(created, results))
+                .thenCompose(done -> markAsBegun(added))
                 .thenCompose(done -> node.store().addPartitions(added))
                 .thenCompose(done -> LocalTopic.commit(node, changed))
                 .thenCompose(done -> node.catchUp().get());
+    }
+
+    /** All records of an added partition are newer than the copy, so skipping any of them is a loss. */
+    private CompletionStage<Void> markAsBegun(List<NewPartitions> added) {
+        if (added.isEmpty()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        List<CopyHistory.Key> keys = copying.stream()
+                .flatMap(topic -> IntStream.range(
+                                topic.partitionCount(),
+                                Math.min(
+                                        PARTITIONS_MAX,
+                                        source.topic(topic.name()).partitions().size()))
+                        .mapToObj(index -> new CopyHistory.Key(topic.link().copyId(), index)))
+                .toList();
+        return node.updateEntries(entries -> entries.update(
+                CopyHistory.STORED,
+                keys.stream()
+                        .filter(key -> !entries.get(CopyHistory.STORED).containsKey(key))
+                        .collect(Collectors.toMap(
+                                CopyHistory.Key::encode, key -> new CopyHistory(0, List.of()).encode())),
+                Set.of()));
     }
 
     private void attempt(String topic, Runnable planning) {

@@ -121,7 +121,7 @@ public final class LinkKeys {
         }
         String[] parts = value.split(":", 3);
         SecretKeySpec key = byId.get(parts[1]);
-        if (key == null || parts.length < 3) {
+        if (key == null || parts.length < 3 || hasPlainCredential(link)) {
             return Optional.empty();
         }
         try {
@@ -133,6 +133,12 @@ public final class LinkKeys {
         } catch (GeneralSecurityException | ProviderException | IllegalArgumentException edited) {
             return Optional.empty();
         }
+    }
+
+    /** A plain value that was added to encrypted ones, such as the URL of a token endpoint, could redirect them. */
+    private static boolean hasPlainCredential(LinkDefinition link) {
+        return link.settings().entrySet().stream()
+                .anyMatch(each -> !LinkSettingNames.isShown(each.getKey()) && !isEncrypted(each.getValue()));
     }
 
     private static byte[] context(LinkDefinition link, String name) {

@@ -61,6 +61,11 @@ public final class NameSelector implements Predicate<String> {
         return Collections.unmodifiableSet(literals);
     }
 
+    /** Whether it selects only its {@link #literals}. */
+    public boolean isLiteral() {
+        return literals.size() == names.size() + patterns.size();
+    }
+
     boolean isEmpty() {
         return names.isEmpty() && patterns.isEmpty();
     }

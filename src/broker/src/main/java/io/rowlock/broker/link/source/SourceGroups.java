@@ -294,6 +294,9 @@ public final class SourceGroups {
 
     /** Whether the source says that the link's user lacks Describe on the cluster. It then lists only the groups that this user may describe. */
     public CompletionStage<Boolean> mayHideGroups() {
+        if (selected.isLiteral()) {
+            return CompletableFuture.completedFuture(false);
+        }
         MetadataRequest request =
                 new MetadataRequest().setTopics(List.of()).setIncludeClusterAuthorizedOperations(true);
         return source.sendIfSupported(SourceRequest.of(request, 8, 10, MetadataResponse.class))

@@ -61,6 +61,7 @@ class LinkKeysTest {
         "bootstrap.servers, elsewhere:9092",
         "security.protocol, SASL_PLAINTEXT",
         "sasl.mechanism, PLAIN",
+        "sasl.oauthbearer.token.endpoint.url, https://elsewhere",
         "sasl.jaas.config, rowlock-encrypted:"
     })
     void anEditedLinkDoesNotDecrypt(String name, String value) {
