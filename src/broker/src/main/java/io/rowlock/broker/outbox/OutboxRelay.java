@@ -5,6 +5,7 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
@@ -249,7 +250,11 @@ public final class OutboxRelay {
     /** Reports the problems of the relay and its sinks. */
     public void report(AlertSink alerts) {
         if (!stopping) {
-            alerts.report(AlertKind.OUTBOX_FAILING, outage);
+            // A standby cluster's databases are read-only replicas until its promotion.
+            boolean onStandby = String.valueOf(outage.current()).contains("targetServerType")
+                    && environment.image().get().topics().stream()
+                            .anyMatch(topic -> LinkedTopic.isLinked(topic.configs()));
+            alerts.report(onStandby ? AlertKind.RISKY_SETTING : AlertKind.OUTBOX_FAILING, outage);
             sinks.report(alerts);
         }
     }

@@ -20,6 +20,8 @@ record Alert(
                     "under-min-isr",
                     "under-replicated-partitions",
                     "long-transaction",
+                    "compaction-failing",
+                    "dead-letters-failing",
                     "certificate-expiring",
                     "outbox-failing",
                     "outbox-delayed",

@@ -182,7 +182,11 @@ public final class LogCleaner implements CompactionJob.Cleaner {
 
     private synchronized @Nullable Candidate claimDirtiest() {
         if (!failureBackoff.isEmpty()) {
-            failureBackoff.retain(partitions.all().map(Partition::key).collect(Collectors.toSet()));
+            failureBackoff.retain(partitions
+                    .all()
+                    .filter(each -> each.settings().compaction() != null)
+                    .map(Partition::key)
+                    .collect(Collectors.toSet()));
         }
         Candidate dirtiest = partitions
                 .all()
