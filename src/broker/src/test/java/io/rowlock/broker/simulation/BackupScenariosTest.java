@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.log.transaction.AbortedTransaction;
@@ -119,6 +120,35 @@ class BackupScenariosTest extends BackupScenarios {
         advance(10);
 
         assertRetryIsRecognized();
+    }
+
+    @Test
+    void aPartitionIsUncleanUntilAllItsReplicasHaveFollowed() {
+        start(Map.of());
+        cluster.node(3).remove();
+        advance(6);
+        loseAllDisks();
+        assertThat(cluster.image().entries().get(UncleanPartitions.STORED)).contains(first);
+
+        cluster.node(3).add();
+        advance(10);
+        assertThat(cluster.image().entries().get(UncleanPartitions.STORED)).isEmpty();
+    }
+
+    @Test
+    void aLostPageOfEvictedRecordsIsBuiltAgain() throws IOException {
+        start(BackupSimulation.TIERED);
+        overwrite(25);
+        List<String> pages = bucket.objects.keys().stream()
+                .filter(key -> key.endsWith(".page"))
+                .toList();
+        assertThat(pages).isNotEmpty();
+
+        bucket.objects.delete(pages);
+        advance(5);
+
+        assertThat(backup()).hasSize(25);
+        assertThat(BackupState.in(cluster.image()).problem()).isEmpty();
     }
 
     @Test

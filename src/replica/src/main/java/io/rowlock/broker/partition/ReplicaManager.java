@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.metrics.TrafficByTopic;
@@ -298,5 +299,10 @@ public final class ReplicaManager {
                 .flatMap(Arrays::stream)
                 .filter(Objects::nonNull)
                 .map(Objects::requireNonNull);
+    }
+
+    /** See {@link UncleanPartitions}. */
+    public boolean isUnclean(PartitionId id) {
+        return image.entries().get(UncleanPartitions.STORED).contains(id);
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -301,6 +302,11 @@ public final class SimulatedPartitions {
                 topic.internal(),
                 topic.partitions(),
                 Map.of("here", policy + " " + logConfig() + " " + compaction + " " + minInSyncReplicas));
+    }
+
+    public void setEntries(MetadataEntries entries) {
+        apply(new MetadataDelta(
+                image.version() + 1, false, "c", List.of(), List.of(), Set.of(), Map.of(), null, entries));
     }
 
     public void announceDeletion(TopicInfo topic) {

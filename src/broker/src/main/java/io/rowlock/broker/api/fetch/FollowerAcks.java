@@ -56,7 +56,7 @@ final class FollowerAcks {
                         ? ErrorCode.NOT_LEADER_OR_FOLLOWER
                         : view.checkLeader(requested.currentLeaderEpoch());
                 if (partition != null && view != null && error == ErrorCode.NONE && logMatches(view, requested)) {
-                    if (!canCompare(view, requested) && !partition.mayBeElected(session.nodeId())) {
+                    if (!canCompare(partition, view, requested) && !partition.mayBeElected(session.nodeId())) {
                         // This withdraws its earlier acknowledgements, and makes it restart at the leader's log start.
                         requested.setFetchOffset(OUT_OF_RANGE);
                     }
@@ -101,13 +101,16 @@ final class FollowerAcks {
      * producer state. An empty follower that starts above it may have missed an unclean election. It then
      * lacks the records that a later leader has written below that offset.
      */
-    private static boolean canCompare(PartitionView view, FetchPartition requested) {
+    private boolean canCompare(Partition partition, PartitionView view, FetchPartition requested) {
         LogSnapshot leader = view.leaderLog();
         long offset = requested.fetchOffset();
         int epoch = requested.lastFetchedEpoch();
         return offset == leader.startOffset()
                 ? epoch < 0 || epoch == leader.epochOf(offset)
-                : epoch >= 0 || requested.logStartOffset() < offset;
+                : epoch >= 0
+                        || requested.logStartOffset() < offset
+                        || (offset <= view.epochStartOffset()
+                                && !partitions.isUnclean(partition.key().id()));
     }
 
     private static boolean logMatches(PartitionView view, FetchPartition requested) {

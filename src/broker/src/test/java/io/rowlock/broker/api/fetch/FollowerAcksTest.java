@@ -3,7 +3,9 @@ package io.rowlock.broker.api.fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.EligibleLeaderReplicas;
+import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.SimulatedPartitions;
 import io.rowlock.broker.partition.isr.FollowerSession;
@@ -16,6 +18,8 @@ import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,12 +106,19 @@ class FollowerAcksTest {
     }
 
     @Test
-    void anEmptyFollowerAlsoRestartsAfterASecondElection() {
+    void anEmptyFollowerKeepsTheLogStartOfAnEarlierLeaderUnlessAnElectionWasUnclean() {
         leadFromOffsetTwo();
         sim.assign(SimulatedPartitions.topic(
                 "t", 1, new PartitionInfo(0, 1, LEADER_EPOCH + 1, 1, List.of(1, 2), List.of(1))));
         leaderEpoch++;
 
+        assertThat(answer(heard(3, 3, -1))).isEqualTo(ErrorCode.NONE);
+
+        UUID topicId = Objects.requireNonNull(sim.partitions().find("t", 0).partition())
+                .key()
+                .topicId();
+        sim.setEntries(MetadataEntries.of(
+                Map.of(UncleanPartitions.STORED.name(), Map.of(List.of(topicId.toString(), "0"), List.of()))));
         assertThat(answer(heard(3, 3, -1))).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE);
     }
 

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.rules;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.IsrChange;
@@ -15,6 +16,7 @@ import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +49,14 @@ final class LeadershipRules {
             results.add(result);
         }
         tx.update(rows, (id, row) -> row.with(altered.getOrDefault(id, row.info())));
+        UncleanPartitions.remove(
+                tx.entries(),
+                altered.entrySet().stream()
+                        .filter(each -> each.getValue()
+                                .inSyncReplicas()
+                                .containsAll(each.getValue().replicas()))
+                        .map(Map.Entry::getKey)
+                        .toList());
         return results;
     }
 
@@ -89,6 +99,7 @@ final class LeadershipRules {
                 preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;
         Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>();
         Map<UUID, Set<Integer>> unclean = new HashMap<>();
+        Set<PartitionId> withFollowers = new HashSet<>();
         partitions.forEach(id -> outcomes.put(id, ElectionOutcome.UNKNOWN_PARTITION));
         tx.update(tx.read().partitions(partitions), (id, row) -> {
             PartitionInfo p = row.info();
@@ -103,13 +114,27 @@ final class LeadershipRules {
             outcomes.put(id, next == null ? noCandidate : ElectionOutcome.ELECTED);
             if (next != null && !preferred) {
                 unclean.computeIfAbsent(id.topicId(), any -> new TreeSet<>()).add(id.index());
+                if (p.replicas().size() > 1) {
+                    withFollowers.add(id);
+                }
             }
             return next == null ? row : row.with(next);
         });
         if (!unclean.isEmpty()) {
             reportUnclean(tx, unclean);
+            markUnclean(tx, withFollowers);
         }
         return outcomes;
+    }
+
+    /** Also drops the marks of deleted topics. */
+    private static void markUnclean(MetadataTransaction tx, Set<PartitionId> partitions) {
+        Set<PartitionId> marked = tx.entries().get(UncleanPartitions.STORED);
+        Set<PartitionId> existing = tx.read().partitions(marked).keySet();
+        UncleanPartitions.remove(
+                tx.entries(),
+                marked.stream().filter(id -> !existing.contains(id)).toList());
+        UncleanPartitions.add(tx.entries(), partitions);
     }
 
     private static void reportUnclean(MetadataTransaction tx, Map<UUID, Set<Integer>> partitions) {

@@ -29,7 +29,7 @@ import java.util.Map;
 public enum StateKind {
     PLAIN_TOPICS(
             "records",
-            Map.of(),
+            Map.of("unclean-partition", NOT_RESTORED),
             kept(UPGRADE, REBUILD, PROMOTION, ADDED_PARTITIONS),
             reset(
                     "The new leader downloads the last backup. `rowlock doctor` lists the loss after the unclean election.",
@@ -135,10 +135,10 @@ public enum StateKind {
                     RESTORE,
                     PROMOTION,
                     FAILOVER,
-                    FAILBACK,
                     ADDED_PARTITIONS,
                     RECREATED_TOPIC,
-                    OFF_AND_ON)),
+                    OFF_AND_ON),
+            kept("Values that the other cluster has deleted stay, and `link check` names their groups.", FAILBACK)),
     TOPIC_SETTINGS(
             "topic settings, also inherited ones",
             Map.of(),
@@ -220,7 +220,7 @@ public enum StateKind {
                     FAILBACK)),
     LINKS(
             "links",
-            Map.of("link", RIGHTS, "link-removed-deny", RESTORED),
+            Map.of("link", RIGHTS, "link-removed-deny", RESTORED, "link-findings", RESTORED),
             kept(
                     UPGRADE,
                     LOST_DISK,
@@ -238,7 +238,10 @@ public enum StateKind {
             Map.of("restored-topic", RESTORED),
             kept(UPGRADE, LOST_COMMITS, REBUILD, ADDED_PARTITIONS, OFF_AND_ON),
             kept("A consumer that passes leader epochs detects the lost records.", LOST_DISK),
-            reset("Lowered to the end of the remaining records. `rowlock doctor` lists each one.", RESTORE, FAILOVER),
+            reset(
+                    "Lowered to the end of the remaining records. `rowlock doctor` or `move_positions` lists each one.",
+                    RESTORE,
+                    FAILOVER),
             kept(
                     "[Move them](../deploy/standby-databases.md#move-the-positions), as after a failover.",
                     PROMOTION,
