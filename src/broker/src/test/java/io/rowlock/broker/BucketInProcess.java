@@ -7,6 +7,7 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -66,8 +67,8 @@ public final class BucketInProcess implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String prefix, String after) throws IOException {
-        return admit().list(prefix, after);
+    public SortedMap<String, Long> sizes(String prefix, String after) throws IOException {
+        return admit().sizes(prefix, after);
     }
 
     @Override

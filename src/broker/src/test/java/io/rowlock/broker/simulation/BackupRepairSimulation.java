@@ -101,7 +101,12 @@ public final class BackupRepairSimulation extends SeededSimulation {
                     .filter(key -> key.contains(kind))
                     .toList();
             if (!keys.isEmpty()) {
-                bucket.objects.delete(List.of(keys.get(random.nextInt(keys.size()))));
+                String key = keys.get(random.nextInt(keys.size()));
+                if (written.size() % 3 == 0) {
+                    bucket.objects.put(key, List.of());
+                } else {
+                    bucket.objects.delete(List.of(key));
+                }
                 world.events.count("lost " + kind);
                 distrust();
             }

@@ -32,7 +32,7 @@ class BackupRepairSimulationTest {
     @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
-        chunks are not verified; backup.format.KeyRange; !keys.contains(key); false
+        chunks are not verified; backup.format.KeyRange; sizes.getOrDefault(key, -1L) != extent.object().size(); false
         sections are not verified; backup.control.ManifestRound; !node.bucket().hasSection(section.name(), stored); false
         damage is not reported; backup.control.ManifestRound; summary(damage); summary(List.of())
         compacted records extend the backup; backup.upload.IndexUpdate; chunk.isCompacted(); false

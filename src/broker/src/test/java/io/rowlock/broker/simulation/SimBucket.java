@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.concurrent.Executor;
 
 /** A bucket that fails, stalls and loses responses, and whose failed writes may arrive later. */
@@ -143,11 +144,11 @@ final class SimBucket {
         }
 
         @Override
-        public List<String> list(String prefix, String after) throws IOException {
+        public SortedMap<String, Long> sizes(String prefix, String after) throws IOException {
             if (fails(prefix)) {
                 throw new IOException("the bucket has not responded");
             }
-            return objects.list(prefix, after);
+            return objects.sizes(prefix, after);
         }
 
         @Override

@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** A bucket in memory. Thread-safe. */
 public final class MemoryObjectStore implements ObjectStore {
@@ -32,11 +34,15 @@ public final class MemoryObjectStore implements ObjectStore {
     }
 
     @Override
-    public synchronized List<String> list(String prefix, String after) {
+    public synchronized SortedMap<String, Long> sizes(String prefix, String after) {
         return objects.tailMap(after, false).keySet().stream()
                 .filter(key -> key.startsWith(prefix))
                 .limit(KEYS_MAX)
-                .toList();
+                .collect(Collectors.toMap(
+                        key -> key,
+                        key -> (long) Objects.requireNonNull(objects.get(key)).length,
+                        Long::sum,
+                        TreeMap::new));
     }
 
     @Override

@@ -8,11 +8,12 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -179,8 +180,8 @@ final class S3ObjectStore implements ObjectStore {
 
     /** A server may return a short page although more keys follow. */
     @Override
-    public List<String> list(String prefix, String after) throws IOException {
-        List<String> keys = new ArrayList<>();
+    public SortedMap<String, Long> sizes(String prefix, String after) throws IOException {
+        SortedMap<String, Long> keys = new TreeMap<>();
         String token = null;
         while (true) {
             ListObjectsV2Request request = ListObjectsV2Request.builder()
@@ -197,13 +198,15 @@ final class S3ObjectStore implements ObjectStore {
                         + ": the response is not from an S3 server. Check rowlock.object-storage.endpoint");
             }
             page.contents().stream()
-                    .map(object -> object.key())
+
                     // Consoles and some servers represent a folder as an object.
-                    .filter(key -> key.startsWith(request.prefix()) && !key.endsWith("/"))
-                    .map(key -> key.substring(url.prefix().length()))
-                    .filter(key -> key.compareTo(after) > 0)
+                    .filter(object -> object.key().startsWith(request.prefix())
+                            && !object.key().endsWith("/"))
+                    .filter(object -> object.key().compareTo(url.prefix() + after) > 0)
                     .limit(KEYS_MAX - keys.size())
-                    .forEach(keys::add);
+                    .forEach(object -> keys.put(
+                            object.key().substring(url.prefix().length()),
+                            Objects.requireNonNullElse(object.size(), 0L)));
             if (keys.size() == KEYS_MAX || !page.isTruncated()) {
                 return keys;
             }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -227,5 +228,12 @@ abstract class ObjectStoreContract {
                     .isInstanceOf(NoSuchFileException.class);
             assertThat(store.list("", "")).isEmpty();
         }
+    }
+
+    @Test
+    void aListingHasTheSizes() throws IOException {
+        store.put("a/key", parts("ab", "c"));
+
+        assertThat(store.sizes("a/", "")).isEqualTo(Map.of("a/key", 3L));
     }
 }

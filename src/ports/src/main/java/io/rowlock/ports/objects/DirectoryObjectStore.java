@@ -16,14 +16,16 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
@@ -161,11 +163,11 @@ public final class DirectoryObjectStore implements ObjectStore {
      * its keys. So only the directories and files of the result are examined.
      */
     @Override
-    public List<String> list(String prefix, String after) throws IOException {
+    public SortedMap<String, Long> sizes(String prefix, String after) throws IOException {
         if (!prefix.isEmpty()) {
             fileOf(prefix.substring(0, prefix.length() - 1));
         }
-        List<String> keys = new ArrayList<>();
+        SortedMap<String, Long> keys = new TreeMap<>();
         Queue<String> pending = new PriorityQueue<>(List.of(prefix));
         try {
             isPresent();
@@ -180,7 +182,7 @@ public final class DirectoryObjectStore implements ObjectStore {
         return keys;
     }
 
-    private void visit(String path, String after, Queue<String> pending, List<String> keys) throws IOException {
+    private void visit(String path, String after, Queue<String> pending, Map<String, Long> keys) throws IOException {
         try {
             if (path.isEmpty() || path.endsWith("/")) {
                 for (String name : disk.list(root.resolve(path))) {
@@ -190,11 +192,13 @@ public final class DirectoryObjectStore implements ObjectStore {
                         pending.add(path + name);
                     }
                 }
-            } else if (Files.readAttributes(root.resolve(path), BasicFileAttributes.class)
-                    .isDirectory()) {
+                return;
+            }
+            BasicFileAttributes file = Files.readAttributes(root.resolve(path), BasicFileAttributes.class);
+            if (file.isDirectory()) {
                 pending.add(path + "/");
             } else if (path.compareTo(after) > 0) {
-                keys.add(path);
+                keys.put(path, file.size());
             }
         } catch (NoSuchFileException deleted) {
             // The prefix has no objects, or a delete came first.

@@ -3,6 +3,7 @@ package io.rowlock.ports.objects;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * A bucket, below a prefix. Keys are paths of ASCII letters, digits, periods and hyphens. A key is written with one content only.
@@ -32,7 +33,12 @@ public interface ObjectStore extends AutoCloseable {
      * @param prefix empty, or ends with a slash
      * @param after need not exist. Empty to start at the beginning
      */
-    List<String> list(String prefix, String after) throws IOException;
+    default List<String> list(String prefix, String after) throws IOException {
+        return List.copyOf(sizes(prefix, after).keySet());
+    }
+
+    /** Like {@link #list}, with the size of each object in bytes. */
+    SortedMap<String, Long> sizes(String prefix, String after) throws IOException;
 
     /** Missing keys are no failure. */
     void delete(List<String> keys) throws IOException;

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** A stretch of the bucket's keys, in which it finds the missing objects of indexes. It blocks. Not thread-safe. */
 public final class KeyRange {
@@ -17,7 +17,7 @@ public final class KeyRange {
 
     private final Bucket bucket;
     private final String after;
-    private final NavigableSet<String> keys = new TreeSet<>();
+    private final SortedMap<String, Long> sizes = new TreeMap<>();
     private final Map<Extent, Integer> completeBefore;
     private final Map<Extent, Integer> complete = new HashMap<>();
     private boolean ended;
@@ -33,15 +33,15 @@ public final class KeyRange {
         this.after = after;
         this.completeBefore = completeBefore;
         for (int i = 0; i < LISTINGS_MAX && !ended; i++) {
-            List<String> page = bucket.store().list(prefix, keys.isEmpty() ? after : keys.last());
-            keys.addAll(page);
+            SortedMap<String, Long> page = bucket.store().sizes(prefix, sizes.isEmpty() ? after : sizes.lastKey());
+            sizes.putAll(page);
             ended = page.size() < ObjectStore.KEYS_MAX;
         }
     }
 
     /** The key after which the next range begins. Empty if this is the last. */
     public String next() {
-        return ended ? "" : keys.last();
+        return ended ? "" : sizes.lastKey();
     }
 
     /** The pages that lack nothing, each with a hash of the keys among its offsets. While that stays the same, the page is not read again. */
@@ -49,12 +49,13 @@ public final class KeyRange {
         return complete;
     }
 
-    /** Returns the chunks and pages that are missing in this range, in offset order. A page that fails its checksum counts too. */
+    /** Returns the chunks and pages that are missing in this range, in offset order. So is an object of another size, and a page that fails its checksum. */
     public List<Extent> missing(PartitionId partition, List<Extent> extents) throws IOException {
         List<Extent> missing = new ArrayList<>();
         for (Extent extent : extents) {
             String key = bucket.keys().extent(partition, extent);
-            if (overlaps(key, key) && !keys.contains(key)) {
+            if (overlaps(key, key)
+                    && sizes.getOrDefault(key, -1L) != extent.object().size()) {
                 missing.add(extent);
             } else if (!extent.isChunk()) {
                 missing.addAll(missingBelow(partition, extent));
@@ -70,7 +71,7 @@ public final class KeyRange {
             return List.of();
         }
         boolean inside = overlaps(low, low) && overlaps(high, high);
-        Integer hash = keys.subSet(low, high).hashCode();
+        Integer hash = sizes.subMap(low, high).toString().hashCode();
         try {
             List<Extent> missing = inside && hash.equals(completeBefore.get(page))
                     ? List.of()
@@ -85,6 +86,6 @@ public final class KeyRange {
     }
 
     private boolean overlaps(String low, String high) {
-        return high.compareTo(after) > 0 && (ended || low.compareTo(keys.last()) <= 0);
+        return high.compareTo(after) > 0 && (ended || low.compareTo(sizes.lastKey()) <= 0);
     }
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.objects.ObjectStore;
 import java.io.IOException;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts the requests to a bucket. Thread-safe. */
@@ -57,8 +58,8 @@ public final class MeteredStore implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String prefix, String after) throws IOException {
-        return lists.count(() -> store.list(prefix, after));
+    public SortedMap<String, Long> sizes(String prefix, String after) throws IOException {
+        return lists.count(() -> store.sizes(prefix, after));
     }
 
     @Override
