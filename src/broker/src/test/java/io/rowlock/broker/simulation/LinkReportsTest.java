@@ -63,13 +63,13 @@ class LinkReportsTest extends LinkScenario {
     @Test
     void aGroupThatRunsInBothClustersIsAProblem() {
         start();
+        advance(5);
         OffsetCommit local = new OffsetCommit(new OffsetKey(SimSource.GROUP, cluster.topic.id(), 0), 0, -1, "", null);
         world.groupStore.restore(new InMemoryCoordinatorStore.Contents(
                 List.of(local),
                 List.of(),
                 List.of(),
                 world.groupStore.contents().lastEpoch()));
-        source.commit();
         advance(10);
         assertThat(problems()).as("the group may just have moved").isEmpty();
 

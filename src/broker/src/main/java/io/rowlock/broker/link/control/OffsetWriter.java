@@ -20,9 +20,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Sends copied offsets to the coordinators of their groups. One write may run at a time. */
 final class OffsetWriter {
@@ -37,14 +38,13 @@ final class OffsetWriter {
     private static final Set<ErrorCode> FINAL =
             Set.of(ErrorCode.NON_EMPTY_GROUP, ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.INVALID_GROUP_ID);
 
-    /** How long a group counts as running in both clusters after its last commit in the source. */
-    private static final long CONFLICT_MILLIS = Duration.ofMinutes(10).toMillis();
-
-    /** @param changedAtMillis when the source's offsets last changed after the first rejection, or -1 */
-    private record Rejected(CopiedGroup group, long changedAtMillis) {}
-
     private final LinkEnvironment node;
-    private final Map<String, Rejected> rejected = new ConcurrentSkipListMap<>();
+
+    /** The groups that have committed in the source since their offsets were last stored here. */
+    private final Set<String> changed = ConcurrentHashMap.newKeySet();
+
+    private final Set<String> conflicts = new ConcurrentSkipListSet<>();
+    private @Nullable Set<CopiedGroup> previous;
     private final Map<String, CopiedGroup> written = new ConcurrentHashMap<>();
     private long refreshedAtMillis;
     private long timeline;
@@ -72,10 +72,8 @@ final class OffsetWriter {
             refreshedAtMillis = readAtMillis;
             timeline = floor;
         }
-        rejected.keySet().retainAll(groups.stream().map(CopiedGroup::groupId).collect(Collectors.toSet()));
-        rejected.values().stream()
-                .filter(this::isConflict)
-                .forEach(each -> written.remove(each.group().groupId()));
+        noteChanges(groups);
+        conflicts.forEach(written::remove);
         Map<Integer, List<CopiedGroup>> byNode = new TreeMap<>();
         for (CopiedGroup group : groups) {
             if (!group.equals(written.get(group.groupId()))) {
@@ -123,14 +121,12 @@ final class OffsetWriter {
         }
         written.put(group.groupId(), group);
         if (error == ErrorCode.NONE) {
-            rejected.remove(group.groupId());
+            changed.remove(group.groupId());
+            conflicts.remove(group.groupId());
         } else {
-            rejected.merge(
-                    group.groupId(),
-                    new Rejected(group, -1),
-                    (before, first) -> before.group().equals(group)
-                            ? before
-                            : new Rejected(group, node.clock().wallMillis()));
+            if (changed.contains(group.groupId())) {
+                conflicts.add(group.groupId());
+            }
             findings.add(Findings.note(
                     Findings.group(group.groupId()),
                     error == ErrorCode.INVALID_GROUP_ID
@@ -143,17 +139,22 @@ final class OffsetWriter {
         return Findings.blocking(Findings.group(group.groupId()), "its offsets cannot be stored here now: " + cause);
     }
 
-    /** The groups that keep running in the source while their offsets are rejected here. A group that has moved is no problem. */
+    /** The groups that have committed in the source while their offsets are rejected here. A group that has moved is no problem. */
     Stream<LinkFinding> conflicts() {
-        return rejected.values().stream()
-                .filter(this::isConflict)
+        return conflicts.stream()
                 .map(
                         each -> Findings.uncopied(
-                                Findings.group(each.group().groupId()),
-                                "it commits in the source, but its offsets are not copied, because it was used here too. Stop it and delete it here, or select other groups"));
+                                Findings.group(each),
+                                "it has committed in the source, but its offsets are not copied, because it was used here too. Stop it and delete it here, or select other groups"));
     }
 
-    private boolean isConflict(Rejected group) {
-        return group.changedAtMillis() >= 0 && node.clock().wallMillis() - group.changedAtMillis() < CONFLICT_MILLIS;
+    private void noteChanges(List<CopiedGroup> groups) {
+        Set<CopiedGroup> before = previous;
+        groups.stream()
+                .filter(group -> before != null && !before.contains(group))
+                .forEach(group -> changed.add(group.groupId()));
+        changed.retainAll(groups.stream().map(CopiedGroup::groupId).collect(Collectors.toSet()));
+        conflicts.retainAll(changed);
+        previous = Set.copyOf(groups);
     }
 }

@@ -408,11 +408,12 @@ final class PartitionCopy {
             return;
         }
         long start = end;
+        long sourceStart = fetchOffset;
         enter(Step.BUSY);
         then(
                 context.environment()
-                        .updateEntries(entries ->
-                                SkippedRecords.report(entries, link.link(), id.topic(), id.index(), start, offset)),
+                        .updateEntries(entries -> SkippedRecords.report(
+                                entries, link.link(), id.topic(), id.index(), start, sourceStart)),
                 stored -> skipTo(offset));
     }
 
