@@ -118,6 +118,7 @@ class TwoDisastersTest {
         original.start();
         fill();
         restore(loseTheOriginal());
+        lowerThePositionsOfAnUnattachedDatabase();
         theDoctorListsTheLoss();
         link();
         encryptTheCredentials();
@@ -180,8 +181,15 @@ class TwoDisastersTest {
         shop.await(ROWS, "230");
         assertThat(shop.query(POSITION)).containsExactly("100");
         assertThat(book(100, 180)).isEqualTo(80);
-        assertThat(query(restored, "SELECT end_offsets FROM rowlock.v_restored_topics WHERE topic = 'payments'"))
-                .isEqualTo("{100}");
+    }
+
+    private void lowerThePositionsOfAnUnattachedDatabase() throws IOException, SQLException {
+        OutboxDatabase other = OutboxDatabase.create(postgres.access(), "other");
+        other.run(
+                "SELECT rowlock.consume('g', 'payments', 0, 149), rowlock.consume('g', 'jobs', 0, 4), rowlock.consume('g', 'late', 0, 9)");
+        String page = Files.readString(ProjectLayout.root().resolve("docs/manage/backup-and-restore.md"));
+        OutboxDatabase.run(other.owner(), query(restored, PageRun.code(page, "sql")));
+        assertThat(other.query(POSITION + " ORDER BY topic")).containsExactly("5", "0", "100");
     }
 
     private void theDoctorListsTheLoss() throws IOException {
