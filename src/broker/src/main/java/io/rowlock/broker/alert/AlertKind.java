@@ -40,6 +40,9 @@ public enum AlertKind {
             Severity.WARNING,
             "Fix the cause, and the node retries. For a damaged object, see docs/manage/restore-drill.md."),
     PARTITION_DOWNLOADING(Severity.CRITICAL, "Wait for the download. If it fails, see docs/manage/restore-drill.md."),
+    DROPPING_RECORDS(
+            Severity.CRITICAL,
+            "Repair the bucket, raise the topic's local limits, or remove remote.log.outage.policy."),
     DATA_LOSS(
             Severity.WARNING,
             "Recover what your applications need, and then run rowlock doctor --acknowledge with the id."),

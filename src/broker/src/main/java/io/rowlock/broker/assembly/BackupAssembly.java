@@ -104,6 +104,7 @@ public final class BackupAssembly implements FeatureAssembly {
         if (parts != null) {
             parts.manifests().report(alerts);
             parts.logs().report(alerts);
+            parts.uploader().report(alerts);
         }
         BackupCoordinator running = coordinator;
         if (running != null) {

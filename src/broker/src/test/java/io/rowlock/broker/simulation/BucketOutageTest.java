@@ -23,7 +23,9 @@ class BucketOutageTest {
         write("archived");
         site.bucket.setFailures(site.node, 1_000);
         write("dropped");
-        assertThat(site.problems()).anyMatch(each -> each.message().contains("the bucket has not responded"));
+        assertThat(site.problems())
+                .anyMatch(each -> each.message().contains("the bucket has not responded"))
+                .anyMatch(each -> each.message().contains("dropped the offsets 1 to 1"));
 
         site.bucket.setFailures(site.node, 0);
         site.awaitBackup();

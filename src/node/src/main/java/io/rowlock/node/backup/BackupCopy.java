@@ -4,6 +4,7 @@ import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.ObjectId;
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
@@ -66,14 +67,16 @@ record BackupCopy(Backup backup, Bucket target, Clock clock, PrintWriter out) {
                             id,
                             backup.manifest().listing(id).index(),
                             backup.manifest().id().number());
-                    listings.put(id, new Manifest.Listing(salvage.run(), 0));
+                    PartitionIndex intact = salvage.run();
+                    listings.put(id, new Manifest.Listing(intact, 0));
                     if (!salvage.gaps().isEmpty()) {
                         losses.add(new Loss(
                                 Backup.ORIGIN,
                                 topic.name(),
                                 "Partition " + topic.name() + "-" + id.index()
                                         + " was restored from a damaged backup. Its transactions may be partial,"
-                                        + " and its keys may have earlier values. It lacks the offsets "
+                                        + " and its keys may have earlier values. New records begin at offset "
+                                        + intact.recordsEnd() + ". It lacks the offsets "
                                         + String.join(", ", salvage.gaps()) + "."));
                     }
                 });

@@ -30,6 +30,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,9 @@ public final class BackupCoordinator {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
+
+    /** The start of a stored problem that concerns one topic. */
+    private static final Pattern PARTITION = Pattern.compile("partition (\\S+)-\\d+ ");
 
     private final BucketContext node;
     private final ManifestCache manifests;
@@ -81,7 +86,13 @@ public final class BackupCoordinator {
         BackupState state = BackupState.in(image);
         Duration limit = node.config().interval().multipliedBy(2).plus(OVERDUE_AFTER);
         if (!state.problem().isEmpty()) {
-            alerts.report(AlertKind.BACKUP_PROBLEM, "", "The backup has a problem: " + state.problem());
+            for (String part : state.problem().split("; (?=partition )", -1)) {
+                Matcher partition = PARTITION.matcher(part);
+                alerts.report(
+                        AlertKind.BACKUP_PROBLEM,
+                        partition.lookingAt() ? partition.group(1) : "",
+                        "The backup has a problem: " + part);
+            }
         } else if (node.runningSince(state.recoverableAtMillis()).compareTo(limit) > 0) {
             alerts.report(
                     AlertKind.BACKUP_PROBLEM,

@@ -1,5 +1,7 @@
 package io.rowlock.broker.backup.upload;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Extent;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.ObjectId;
@@ -100,6 +102,22 @@ final class PartitionUpload {
         return manifest.number() < evictsFromManifest;
     }
 
+    /** The loss itself is stored with the next manifest, which is too late to prevent more of it. */
+    void reportDroppedRecords(AlertSink alerts) {
+        LogSnapshot log = partition.view().snapshot();
+        PartitionIndex index = manifests.last().listing(id()).index();
+        if (log != null
+                && index.tiered()
+                && index.end() < log.startOffset()
+                && node.continuesWithoutUploads(partition.settings().remote())) {
+            alerts.report(
+                    AlertKind.DROPPING_RECORDS,
+                    partition.key().topic(),
+                    "Partition " + partition + " has dropped the offsets " + index.end() + " to "
+                            + (log.startOffset() - 1) + " before their upload.");
+        }
+    }
+
     /** Continues from a newer manifest. The unlisted uploads stay only if that manifest has what this leader built them on. */
     private void follow(Manifest published) {
         if (published.id().equals(manifest)) {
@@ -198,14 +216,15 @@ final class PartitionUpload {
         }
         Extent first = missing.get(0);
         return "the object " + node.bucket().keys().extent(partition.key().id(), first) + " with the offsets "
-                + first.start() + " to " + (first.end() - 1) + " is missing"
+                + first.start() + " to " + (first.end() - 1) + " is missing or truncated"
                 + (missing.size() > 1
                         ? ", and " + (missing.size() - 1) + " more up to offset "
                                 + (missing.get(missing.size() - 1).end() - 1)
                         : "")
                 + (IndexUpdate.canRepair(first, progress.index(), view.leaderLog())
                         ? ". The leader uploads those records again, unless remote.log.copy.disable is set"
-                        : ". No node has those records: restore the object, or give them up with rowlock topic trim");
+                        : ". No node has those records: restore the object. Or run rowlock topic trim --before "
+                                + first.end() + " on this partition, which also deletes all earlier records");
     }
 
     private boolean needsRepair(UploadProgress state, PartitionView view) {

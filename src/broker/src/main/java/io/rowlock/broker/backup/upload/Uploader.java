@@ -1,5 +1,6 @@
 package io.rowlock.broker.backup.upload;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
@@ -90,5 +91,9 @@ public final class Uploader implements RunningUploads {
     public boolean isRepairing(PartitionId id) {
         PartitionUpload upload = uploads.get(id);
         return upload != null && upload.isRepairing();
+    }
+
+    public void report(AlertSink alerts) {
+        uploads.values().forEach(upload -> upload.reportDroppedRecords(alerts));
     }
 }

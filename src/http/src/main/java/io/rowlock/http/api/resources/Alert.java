@@ -33,6 +33,7 @@ record Alert(
                     "backup-problem",
                     "bucket-failing",
                     "partition-downloading",
+                    "dropping-records",
                     "data-loss",
                     "hidden-problems"
                 })
