@@ -222,23 +222,37 @@ final class CoordinatorSimulation {
 
     private void commit(Key key, MemberClaim claim) {
         long offset = ++key.last;
-        AtomicReference<CoordinatorFixture> asked = new AtomicReference<>(any);
-        Function<CoordinatorFixture, Reply<ErrorCode>> question = node -> {
-            asked.set(node);
-            return node.commit(key.group, claim, key.partition, offset);
-        };
-        ask(key.group, question, error -> {
-            if (error == ErrorCode.GROUP_ID_NOT_FOUND && claim.generation() >= 0) {
-                checkOutdated(Objects.requireNonNull(asked.get()), key.group);
-                members.remove(key.group);
-                return;
-            }
-            count(error);
-            forget(key.group, error);
+        sendAs(claim, key.group, node -> node.commit(key.group, claim, key.partition, offset), error -> {
             if (error == ErrorCode.NONE) {
                 key.acknowledged = Math.max(key.acknowledged, offset);
             }
+            return error;
         });
+    }
+
+    /** The handlers turn a member's GROUP_ID_NOT_FOUND into an error that makes it rejoin. */
+    private <R> void sendAs(
+            MemberClaim claim,
+            String group,
+            Function<CoordinatorFixture, Reply<R>> request,
+            Function<R, ErrorCode> onResponse) {
+        AtomicReference<CoordinatorFixture> target = new AtomicReference<>(any);
+        ask(
+                group,
+                node -> {
+                    target.set(node);
+                    return request.apply(node);
+                },
+                response -> {
+                    ErrorCode error = onResponse.apply(response);
+                    if (error == ErrorCode.GROUP_ID_NOT_FOUND && claim.generation() >= 0) {
+                        checkOutdated(Objects.requireNonNull(target.get()), group);
+                        members.remove(group);
+                    } else {
+                        count(error);
+                        forget(group, error);
+                    }
+                });
     }
 
     private List<Key> allKeys() {
@@ -275,15 +289,9 @@ final class CoordinatorSimulation {
         } else if (random.chance(300)) {
             commit(Objects.requireNonNull(memberKeys.get(group)), claim);
         } else if (random.chance(500)) {
-            ask(group, node -> node.sync(group, claim), synced -> {
-                count(synced.error());
-                forget(group, synced.error());
-            });
+            sendAs(claim, group, node -> node.sync(group, claim), synced -> synced.error());
         } else {
-            ask(group, node -> node.heartbeat(group, claim), error -> {
-                count(error);
-                forget(group, error);
-            });
+            sendAs(claim, group, node -> node.heartbeat(group, claim), error -> error);
         }
     }
 

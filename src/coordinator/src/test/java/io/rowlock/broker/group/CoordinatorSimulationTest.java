@@ -41,6 +41,11 @@ class CoordinatorSimulationTest {
         }
     }
 
+    @Test
+    void aMemberRejoinsIfAFormerCoordinatorDoesNotKnowItsGroup() {
+        assertThat(run(612793457000021L).moves()).isPositive();
+    }
+
     private static CoordinatorSimulation run(long seed) {
         CoordinatorSimulation history = new CoordinatorSimulation(seed);
         history.run(STEPS);
