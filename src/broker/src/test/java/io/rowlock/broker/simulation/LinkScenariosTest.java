@@ -388,4 +388,15 @@ class LinkScenariosTest extends LinkScenario {
         assertThat(((AlterLinkResponse) call(ApiKey.ALTER_LINK, request)).errorCode())
                 .isEqualTo(ErrorCode.UNSUPPORTED_VERSION.code());
     }
+
+    /** The backlog needs about a minute, and the first fetch has 10 s. */
+    @Test
+    void aBacklogArrivesOverASlowNetwork() {
+        source.brokers.forEach(broker -> world.network.limitResponses(broker.machine(), 2_000));
+        first().write(5_000, -1, false);
+        start();
+        advance(200);
+
+        assertIsCopy();
+    }
 }

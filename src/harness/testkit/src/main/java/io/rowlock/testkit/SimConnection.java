@@ -139,7 +139,7 @@ final class SimConnection implements PeerConnection {
     private void answer(byte[] frame) {
         if (!servingOver) {
             answers.add(frame);
-            network.send(to, from, () -> asking.enter(this::answerArrived));
+            network.transmit(to, frame.length, () -> network.send(to, from, () -> asking.enter(this::answerArrived)));
         }
     }
 

@@ -37,6 +37,7 @@ public final class SimNetwork {
     private final SimRandom random;
     private final int delayMicrosMax;
     private final Set<Link> cut = new HashSet<>();
+    private final Map<String, Integer> bytesPerSecond = new HashMap<>();
     private final Set<String> off = new HashSet<>();
     private final Map<String, Listener> listeners = new HashMap<>();
     /** In the order in which they were opened, so that one seed always breaks them in the same order. */
@@ -140,6 +141,21 @@ public final class SimNetwork {
             if (waiting != null) {
                 waiting.forEach(Runnable::run);
             }
+        }
+    }
+
+    /** Delays each response of a machine by its size. Connections do not compete for this rate. */
+    public void limitResponses(String machine, int rate) {
+        bytesPerSecond.put(machine, rate);
+    }
+
+    /** Runs {@code sent} when the machine has transmitted a response. */
+    void transmit(String machine, int bytes, Runnable sent) {
+        Integer rate = bytesPerSecond.get(machine);
+        if (rate == null) {
+            sent.run();
+        } else {
+            scheduler.schedule(Duration.ofSeconds(bytes).dividedBy(rate), sent);
         }
     }
 

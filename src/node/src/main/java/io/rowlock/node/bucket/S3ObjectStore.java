@@ -1,5 +1,8 @@
 package io.rowlock.node.bucket;
 
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.GrowingTimeout;
+import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.objects.ObjectStore;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
@@ -18,6 +21,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -54,6 +58,8 @@ final class S3ObjectStore implements ObjectStore {
     private final BucketSettings settings;
     private final BucketUrl.S3 url;
     private final LongFunction<Duration> timeouts;
+    private final Clock clock = new SystemClock();
+    private final GrowingTimeout timeout = new GrowingTimeout(clock);
     private final Object creation = new Object();
     private volatile @Nullable S3Client client;
     private volatile boolean closed;
@@ -277,15 +283,22 @@ final class S3ObjectStore implements ObjectStore {
 
     private AwsRequestOverrideConfiguration timeoutFor(long bytes) {
         return AwsRequestOverrideConfiguration.builder()
-                .apiCallTimeout(timeouts.apply(bytes))
+                .apiCallTimeout(timeout.limit(timeouts.apply(bytes)))
                 .build();
     }
 
     /** @param readKey the object that the request reads, if any */
     private <T> T send(String action, @Nullable String readKey, Function<S3Client, T> request) throws IOException {
+        long start = clock.monotonicNanos();
+        Duration limit = timeout.limit(timeouts.apply(Integer.MAX_VALUE));
         try {
-            return request.apply(client());
+            T response = request.apply(client());
+            timeout.onEnd(start, limit);
+            return response;
         } catch (SdkException e) {
+            if (e instanceof ApiCallTimeoutException) {
+                timeout.onEnd(start, limit);
+            }
             if (readKey != null && S3Failures.codeOf(e).equals(NO_SUCH_KEY)) {
                 throw new NoSuchFileException(readKey);
             }

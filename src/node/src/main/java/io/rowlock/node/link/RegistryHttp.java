@@ -6,6 +6,7 @@ import io.netty.handler.ssl.SslProvider;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.net.tls.TlsFailures;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.RetryAfter;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.registry.rest.ExportJson;
@@ -54,12 +55,14 @@ final class RegistryHttp {
     private final @Nullable String authorization;
     private final @Nullable SSLSocketFactory tls;
     private final Clock clock;
+    private final GrowingTimeout timeout;
     private final AtomicLong throttledUntilNanos;
 
     /** @param settings those of a link that has a registry */
     RegistryHttp(Map<String, String> settings, Clock clock) {
         this.url = checked(Objects.requireNonNull(settings.get(LinkSettingNames.REGISTRY_URL)));
         this.clock = clock;
+        this.timeout = new GrowingTimeout(clock);
         this.throttledUntilNanos =
                 new AtomicLong(clock.monotonicNanos() - Duration.ofDays(1).toNanos());
         String login = settings.get(LinkSettingNames.REGISTRY_LOGIN);
@@ -107,8 +110,10 @@ final class RegistryHttp {
 
     /** Returns a JSON object or array, or empty for the status 404. Throws a {@link ThrottledException} until a {@code Retry-After} has passed. */
     <T> Optional<T> get(String path, Class<T> type) {
+        long start = clock.monotonicNanos();
+        Duration limit = timeout.limit(TIMEOUT);
         try {
-            return body(path).map(body -> ExportJson.parse(body, type));
+            return body(path, start, limit).map(body -> ExportJson.parse(body, type));
         } catch (RegistryException e) {
             throw failure(path, e.getMessage() + " Check " + LinkSettingNames.REGISTRY_URL);
         } catch (SSLException e) {
@@ -118,6 +123,8 @@ final class RegistryHttp {
                             + LinkSettingNames.REGISTRY_CERTIFICATES);
         } catch (IOException e) {
             throw failure(path, e + ". Check " + LinkSettingNames.REGISTRY_URL);
+        } finally {
+            timeout.onEnd(start, limit);
         }
     }
 
@@ -129,8 +136,7 @@ final class RegistryHttp {
         return LinkException.unavailable("cannot read " + url + path + ". " + cause);
     }
 
-    private Optional<byte[]> body(String path) throws IOException {
-        long start = clock.monotonicNanos();
+    private Optional<byte[]> body(String path, long start, Duration limit) throws IOException {
         if (throttledUntilNanos.get() - start > 0) {
             throw new ThrottledException(throttledUntilNanos.get() - start);
         }
@@ -140,7 +146,7 @@ final class RegistryHttp {
             https.setSSLSocketFactory(tls);
         }
         http.setConnectTimeout((int) TIMEOUT.toMillis());
-        http.setReadTimeout((int) TIMEOUT.toMillis());
+        http.setReadTimeout((int) limit.toMillis());
         http.setInstanceFollowRedirects(false);
         http.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
         // Without this header, registries leave out the GUID.
@@ -152,7 +158,7 @@ final class RegistryHttp {
         // Reading a body to its end lets the next request use the same connection.
         try (InputStream in =
                 status < HttpURLConnection.HTTP_BAD_REQUEST ? http.getInputStream() : http.getErrorStream()) {
-            byte[] body = in == null ? new byte[0] : read(in, path, start);
+            byte[] body = in == null ? new byte[0] : read(in, path, start, limit);
             RetryAfter.of(http).ifPresent(delay -> {
                 throttledUntilNanos.accumulateAndGet(
                         clock.monotonicNanos() + delay.toNanos(), (known, next) -> next - known > 0 ? next : known);
@@ -165,15 +171,15 @@ final class RegistryHttp {
         }
     }
 
-    private byte[] read(InputStream in, String path, long startNanos) throws IOException {
+    private byte[] read(InputStream in, String path, long startNanos, Duration limit) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] chunk = new byte[8 << 10];
         for (int count = in.read(chunk); count >= 0; count = in.read(chunk)) {
             if (body.size() + count > RESPONSE_BYTES_MAX) {
                 throw failure(path, "The response has more than " + RESPONSE_BYTES_MAX + " bytes");
             }
-            if (clock.monotonicNanos() - startNanos > TIMEOUT.toNanos()) {
-                throw new SocketTimeoutException("no complete response within " + TIMEOUT.toSeconds() + " s");
+            if (clock.monotonicNanos() - startNanos > limit.toNanos()) {
+                throw new SocketTimeoutException("no complete response within " + limit.toSeconds() + " s");
             }
             body.write(chunk, 0, count);
         }

@@ -3,6 +3,7 @@ package io.rowlock.node.link;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.node.link.SourceSubject.Latest;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.WorkerPool;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.link.LinkSettingNames;
@@ -49,14 +50,14 @@ final class SourceRegistry {
 
     private static final System.Logger LOG = System.getLogger(SourceRegistry.class.getName());
 
-    /** A read ends after this time, and the next one continues. */
+    /** A read ends after this time, and the next one continues. It grows while reads add nothing to what is known. */
     private static final Duration READ_LIMIT = Duration.ofSeconds(10);
 
     /** The subjects that are only read in turn wait no longer for a rate limit. */
     private static final Duration IN_TURN_LIMIT = Duration.ofSeconds(2);
 
-    /** Also covers the requests that are in flight when that time ends. */
-    private static final Duration STUCK_LIMIT = Duration.ofSeconds(16);
+    /** For the requests that are in flight when that time ends. */
+    private static final Duration LAST_REQUESTS_TIME = Duration.ofSeconds(6);
 
     /** The JDK keeps 5 idle connections to a server. */
     private static final int THREADS = 4;
@@ -83,6 +84,7 @@ final class SourceRegistry {
 
     private final Map<String, String> settings;
     private final Clock clock;
+    private final GrowingTimeout timeout;
     private final WorkerPool workers = new WorkerPool(
             "rowlock-link-schemas",
             THREADS,
@@ -98,6 +100,7 @@ final class SourceRegistry {
     SourceRegistry(Map<String, String> settings, Clock clock) {
         this.settings = settings;
         this.clock = clock;
+        this.timeout = new GrowingTimeout(clock);
     }
 
     boolean hasSettings(Map<String, String> other) {
@@ -107,14 +110,28 @@ final class SourceRegistry {
     /** Fails with a {@link LinkException}. */
     CompletionStage<Content> read() {
         long start = clock.monotonicNanos();
-        return CompletableFuture.supplyAsync(() -> new Read(start).start(), workers)
+        Duration limit = timeout.limit(READ_LIMIT);
+        long known = knownEntries();
+        return CompletableFuture.supplyAsync(() -> new Read(start, limit).start(), workers)
                 .thenCompose(content -> content)
-                .orTimeout(STUCK_LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .thenApply(content -> {
+                    if (knownEntries() == known) {
+                        timeout.onEnd(start, limit);
+                    }
+                    return content;
+                })
+                // A timeout of the stage above would skip its function.
+                .copy()
+                .orTimeout(limit.plus(LAST_REQUESTS_TIME).toSeconds(), TimeUnit.SECONDS)
                 .exceptionally(failure -> {
                     throw Stages.cause(failure) instanceof TimeoutException
                             ? tooSlow()
                             : new CompletionException(Stages.cause(failure));
                 });
+    }
+
+    private long knownEntries() {
+        return subjects.size() + partial.values().stream().mapToLong(Map::size).sum();
     }
 
     private static LinkException tooSlow() {
@@ -136,13 +153,15 @@ final class SourceRegistry {
 
         private final RegistryHttp http = client();
         private final long startNanos;
+        private final Duration readLimit;
         private final List<LinkFinding> findings = new ArrayList<>();
         private final AtomicLong chars = new AtomicLong();
         private final AtomicInteger versions = new AtomicInteger();
         private final Map<String, Latest> latest = new HashMap<>();
         private volatile boolean failed;
 
-        Read(long startNanos) {
+        Read(long startNanos, Duration readLimit) {
+            this.readLimit = readLimit;
             this.startNanos = startNanos;
         }
 
@@ -160,7 +179,7 @@ final class SourceRegistry {
             partial.values().forEach(read -> read.values().forEach(this::count));
             return required(() -> SourceSubject.readGlobal(http))
                     .thenCompose(global -> required(() -> due(names))
-                            .thenCompose(due -> refreshAll(due, READ_LIMIT)
+                            .thenCompose(due -> refreshAll(due, readLimit)
                                     .thenCompose(done -> refreshInTurn(names, due)
                                             .thenApply(
                                                     turned -> content(global, Collections.frequency(done, false))))));
@@ -184,7 +203,7 @@ final class SourceRegistry {
         }
 
         private <T> CompletionStage<T> required(Supplier<T> step) {
-            return attempt(step, READ_LIMIT, workers)
+            return attempt(step, readLimit, workers)
                     .thenApply(
                             result -> result.orElseThrow(
                                     () -> LinkException.unavailable(
@@ -319,7 +338,7 @@ final class SourceRegistry {
         }
 
         private boolean isLate() {
-            return clock.monotonicNanos() - startNanos > READ_LIMIT.toNanos();
+            return clock.monotonicNanos() - startNanos > readLimit.toNanos();
         }
 
         private Content content(SourceSubject global, int unread) {

@@ -4,6 +4,7 @@ import static io.rowlock.node.bucket.ObjectStoreContract.HUGE;
 import static io.rowlock.node.bucket.ObjectStoreContract.parts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -13,6 +14,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -273,6 +276,21 @@ class S3ObjectStoreTest {
             assertThatThrownBy(() -> impatient.get("key", 0, 1)).hasMessageContaining("timed out");
             assertThatThrownBy(() -> impatient.put("key", Collections.nCopies(64, new byte[1 << 20])))
                     .hasMessageContaining("timed out");
+        }
+    }
+
+    @Test
+    void aRepeatedUploadToASlowServerSucceeds() {
+        handler = exchange -> {
+            LockSupport.parkNanos(Duration.ofMillis(600).toNanos());
+            respond(exchange, 200, "");
+        };
+
+        try (ObjectStore impatient =
+                new S3ObjectStore(settings, new BucketUrl.S3("bucket", ""), bytes -> Duration.ofMillis(200))) {
+            Wait.await("the limit has grown")
+                    .untilAsserted(() -> assertThatCode(() -> impatient.put("key", parts("x")))
+                            .doesNotThrowAnyException());
         }
     }
 

@@ -10,6 +10,7 @@ import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.link.source.SourceCluster;
 import io.rowlock.broker.link.spi.MetadataCopier.Scope;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.protocol.link.LinkSettingNames;
@@ -49,7 +50,8 @@ class SchemaCopierTest {
     private final SourceCluster brokers = new SourceCluster(
             (host, port, limit) -> CompletableFuture.failedFuture(new AssertionError("No broker is needed")),
             "source:1",
-            null);
+            null,
+            new SystemClock());
     private final Map<String, String> settings = new HashMap<>(Map.of(LinkSettingNames.REGISTRY_URL, source.url()));
 
     SchemaCopierTest() throws Exception {}
@@ -147,6 +149,29 @@ class SchemaCopierTest {
                 .hasValue(4 * 30 + 2 + 3);
         source.throttles = () -> false;
         assertSame(ALL);
+    }
+
+    /** Each request takes 1 s by this clock. Without the list, one read must request all subjects. */
+    @Test
+    void aSlowRegistryWithoutAListIsReadCompletely() {
+        IntStream.range(0, 12).forEach(id -> register("s" + id, record("R" + id, "int")));
+        source.overrides.put(
+                "/schemas", context -> context.response().setStatusCode(404).end());
+        SourceRegistry slow = new SourceRegistry(settings, new Clock() {
+            @Override
+            public long wallMillis() {
+                return source.requests.size() * 1_000L;
+            }
+
+            @Override
+            public long monotonicNanos() {
+                return wallMillis() * 1_000_000;
+            }
+        });
+
+        Wait.await("one read covers all subjects")
+                .ignoreExceptions()
+                .until(() -> Wait.result(slow.read()).unread() == 0);
     }
 
     @Test

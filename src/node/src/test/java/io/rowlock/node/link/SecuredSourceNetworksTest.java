@@ -134,7 +134,7 @@ class SecuredSourceNetworksTest {
     }
 
     private MetadataResponse metadata(int port, Map<String, String> security) {
-        SourceCluster source = new SourceCluster(networks.open(security), "127.0.0.1:" + port, null);
+        SourceCluster source = new SourceCluster(networks.open(security), "127.0.0.1:" + port, null, new SystemClock());
         try {
             return Wait.result(source.metadata(List.of()));
         } finally {

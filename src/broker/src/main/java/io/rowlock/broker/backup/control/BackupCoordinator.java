@@ -20,6 +20,7 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.Stages;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +52,7 @@ public final class BackupCoordinator {
     private static final Pattern PARTITION = Pattern.compile("partition (\\S+)-\\d+ ");
 
     private final BucketContext node;
+    private final GrowingTimeout queries;
     private final ManifestCache manifests;
     private final ClusterAccess cluster;
     private final ObjectCollector collector;
@@ -64,6 +66,7 @@ public final class BackupCoordinator {
 
     public BackupCoordinator(BucketContext node, ManifestCache manifests, ClusterAccess cluster) {
         this.node = node;
+        this.queries = new GrowingTimeout(node.clock());
         this.manifests = manifests;
         this.cluster = cluster;
         this.collector = new ObjectCollector(node);
@@ -142,7 +145,7 @@ public final class BackupCoordinator {
     private CompletionStage<ManifestRound.Result> collect(Manifest base, AuditState audited) {
         return node.run(node.config().pools().control(), () -> audit.advance(node.bucket(), base, audited))
                 .thenCompose(found -> barrierFor(base)
-                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting, found).run()));
+                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting, found, queries).run()));
     }
 
     private Manifest newestManifest(MetadataImage image) throws IOException {

@@ -15,6 +15,7 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.OutageLogger;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.BackupPartitionsRequest;
@@ -59,6 +60,7 @@ final class ManifestRound {
     private final RecordBarrier barrier;
     private final ObjectAudit.Result audit;
     private final ManifestId id;
+    private final GrowingTimeout timeout;
     private final long deadlineNanos;
     private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
     private final Map<Integer, String> absences = new ConcurrentHashMap<>();
@@ -66,7 +68,13 @@ final class ManifestRound {
     private final List<String> damage = new ArrayList<>();
 
     ManifestRound(
-            BucketContext node, ClusterAccess cluster, Manifest base, RecordBarrier barrier, ObjectAudit.Result audit) {
+            BucketContext node,
+            ClusterAccess cluster,
+            Manifest base,
+            RecordBarrier barrier,
+            ObjectAudit.Result audit,
+            GrowingTimeout timeout) {
+        this.timeout = timeout;
         this.audit = audit;
         this.node = node;
         this.cluster = cluster;
@@ -129,8 +137,10 @@ final class ManifestRound {
                 .setFlush(id.nonce())
                 .setDamaged(audit.state().damagedNames())
                 .setLocation(node.store().location());
-        return cluster.peers()
-                .send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, REQUEST_TIMEOUT)
+        return timeout.call(
+                        REQUEST_TIMEOUT,
+                        limit -> cluster.peers()
+                                .send(leader, ApiKey.BACKUP_PARTITIONS, request, BackupPartitionsResponse.class, limit))
                 .exceptionally(failure -> new BackupPartitionsResponse().setProblem(OutageLogger.reason(failure)))
                 .thenApply(response -> {
                     absences.compute(leader, (any, before) -> response.problem());

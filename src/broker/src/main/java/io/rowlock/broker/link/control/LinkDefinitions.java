@@ -44,7 +44,7 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
     }
 
     private CompletionStage<LinkCheck.Result> check(LinkDefinition link) {
-        LinkClient client = node.ports().open(link);
+        LinkClient client = node.ports().open(link, node.clock());
         return new LinkCheck(node, client)
                 .run()
                 .whenComplete((result, failure) -> client.source().close());

@@ -103,7 +103,7 @@ final class LinkSession {
                 current.client().source().close();
                 sync = null;
             }
-            current = new SourceSync(node, node.ports().open(link), lags);
+            current = new SourceSync(node, node.ports().open(link, node.clock()), lags);
             sync = current;
         }
         return current;

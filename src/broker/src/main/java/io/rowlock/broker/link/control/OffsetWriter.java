@@ -3,6 +3,7 @@ package io.rowlock.broker.link.control;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.spi.LinkEnvironment;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -39,6 +40,7 @@ final class OffsetWriter {
             Set.of(ErrorCode.NON_EMPTY_GROUP, ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.INVALID_GROUP_ID);
 
     private final LinkEnvironment node;
+    private final GrowingTimeout timeout;
 
     /** The groups that have committed in the source since their offsets were last stored here. */
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
@@ -51,6 +53,7 @@ final class OffsetWriter {
 
     OffsetWriter(LinkEnvironment node) {
         this.node = node;
+        this.timeout = new GrowingTimeout(node.clock());
     }
 
     /** Serves LinkOffsets. */
@@ -95,8 +98,10 @@ final class OffsetWriter {
         List<CopiedGroup> chunk = groups.subList(0, Math.min(groups.size(), GROUPS_PER_REQUEST));
         LinkOffsetsRequest request =
                 new LinkOffsetsRequest().setReadAtMs(readAtMillis).setGroups(chunk);
-        return node.peers()
-                .send(coordinator, ApiKey.LINK_OFFSETS, request, LinkOffsetsResponse.class, TIMEOUT)
+        return timeout.call(
+                        TIMEOUT,
+                        limit -> node.peers()
+                                .send(coordinator, ApiKey.LINK_OFFSETS, request, LinkOffsetsResponse.class, limit))
                 .handle((response, failure) -> {
                     for (int i = 0; i < chunk.size(); i++) {
                         if (failure == null) {

@@ -183,7 +183,7 @@ public final class LinkedPartitions {
     private LinkCopier newCopier(LinkDefinition link) {
         return new LinkCopier(
                 environment,
-                environment.ports().open(link),
+                environment.ports().open(link, environment.clock()),
                 history,
                 executor,
                 Objects.requireNonNull(copiedBytes.get(link.name())));

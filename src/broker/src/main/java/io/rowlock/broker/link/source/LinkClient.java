@@ -2,6 +2,7 @@ package io.rowlock.broker.link.source;
 
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.Clock;
 import io.rowlock.protocol.link.LinkSettingNames;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +17,7 @@ public record LinkClient(
      *
      * @throws LinkException if a setting is invalid, or cannot be decrypted
      */
-    public static LinkClient open(LinkDefinition definition, LinkKeys keys, SourceNetworks networks) {
+    public static LinkClient open(LinkDefinition definition, LinkKeys keys, SourceNetworks networks, Clock clock) {
         LinkDefinition decrypted = keys.decrypt(definition);
         LinkSettings settings = LinkSettings.parse(decrypted.settings());
         Map<String, String> security = new TreeMap<>(decrypted.settings());
@@ -33,6 +34,6 @@ public record LinkClient(
                 definition,
                 decrypted,
                 settings,
-                new SourceCluster(network, servers, clusterId.isEmpty() ? null : clusterId));
+                new SourceCluster(network, servers, clusterId.isEmpty() ? null : clusterId, clock));
     }
 }

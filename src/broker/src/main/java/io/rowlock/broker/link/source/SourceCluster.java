@@ -2,6 +2,8 @@ package io.rowlock.broker.link.source;
 
 import io.rowlock.broker.link.source.SourceConnection.Address;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,8 @@ public final class SourceCluster {
     private record Route(Address address, boolean fetches) {}
 
     private final PeerNetwork network;
+    private final Clock clock;
+    private final Map<Route, GrowingTimeout> timeouts = new ConcurrentHashMap<>();
     private final List<Address> bootstrap;
     private final @Nullable String clusterId;
 
@@ -53,7 +58,8 @@ public final class SourceCluster {
      * @param clusterId the cluster that they must lead to, or null for any
      * @throws LinkException if an address is invalid
      */
-    public SourceCluster(PeerNetwork network, String servers, @Nullable String clusterId) {
+    public SourceCluster(PeerNetwork network, String servers, @Nullable String clusterId, Clock clock) {
+        this.clock = clock;
         this.network = network;
         this.bootstrap =
                 Arrays.stream(servers.split(",", -1)).map(SourceCluster::parse).toList();
@@ -166,7 +172,8 @@ public final class SourceCluster {
 
     private <R extends ApiMessage> CompletionStage<R> send(Route route, SourceRequest<R> request) {
         return connection(route)
-                .thenCompose(open -> open.send(request, REQUEST_TIMEOUT))
+                .thenCompose(open -> timeouts.computeIfAbsent(route, any -> new GrowingTimeout(clock))
+                        .call(REQUEST_TIMEOUT, limit -> open.send(request, limit)))
                 .exceptionally(failure -> {
                     throw Stages.cause(failure) instanceof LinkException known
                             ? known

@@ -5,6 +5,7 @@ import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkKeys;
 import io.rowlock.broker.link.source.SourceNetworks;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.Clock;
 import java.util.List;
 
 /**
@@ -33,7 +34,7 @@ public record LinkPorts(SourceNetworks networks, LinkReportStore reports, List<M
     }
 
     /** See {@link LinkClient#open}. */
-    public LinkClient open(LinkDefinition link) {
-        return LinkClient.open(link, keys, networks);
+    public LinkClient open(LinkDefinition link, Clock clock) {
+        return LinkClient.open(link, keys, networks, clock);
     }
 }

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.OutageLogger;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -38,6 +39,7 @@ final class TopicReader {
 
     private final RelayEnvironment environment;
     private final Executor thread;
+    private final GrowingTimeout timeout;
 
     /** The partition that has advanced last comes last, so that a busy one starves no other. */
     private final Set<Integer> order = new LinkedHashSet<>();
@@ -48,6 +50,7 @@ final class TopicReader {
     TopicReader(RelayEnvironment environment, Executor thread) {
         this.environment = environment;
         this.thread = thread;
+        this.timeout = new GrowingTimeout(environment.clock());
     }
 
     /** Returns the results of the readable partitions, by index and in the order in which they have their turn. */
@@ -99,7 +102,11 @@ final class TopicReader {
     private CompletionStage<SinkReadResponse> send(int leader, SinkReadRequest request) {
         return leader == PartitionInfo.NO_LEADER
                 ? CompletableFuture.failedFuture(new IllegalStateException("it has no leader"))
-                : environment.peers().send(leader, ApiKey.SINK_READ, request, SinkReadResponse.class, REQUEST_TIMEOUT);
+                : timeout.call(
+                        REQUEST_TIMEOUT,
+                        limit -> environment
+                                .peers()
+                                .send(leader, ApiKey.SINK_READ, request, SinkReadResponse.class, limit));
     }
 
     private static void collect(

@@ -346,7 +346,10 @@ class AclCopierTest {
 
     private Scope scope(LinkDefinition definition) {
         SourceCluster source = new SourceCluster(
-                (host, port, limit) -> CompletableFuture.completedFuture(new Source()), "source:1", null);
+                (host, port, limit) -> CompletableFuture.completedFuture(new Source()),
+                "source:1",
+                null,
+                new SystemClock());
         return new Scope(definition, source, "orders"::equals, Set.of("orders"), "billing"::equals, orphans);
     }
 
