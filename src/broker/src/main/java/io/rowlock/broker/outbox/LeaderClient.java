@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
@@ -29,8 +30,10 @@ final class LeaderClient {
 
     private final RelayEnvironment environment;
     private final Executor thread;
+    private final GrowingTimeout timeout;
 
-    LeaderClient(RelayEnvironment environment, Executor thread) {
+    LeaderClient(RelayEnvironment environment, GrowingTimeout timeout, Executor thread) {
+        this.timeout = timeout;
         this.environment = environment;
         this.thread = thread;
     }
@@ -91,9 +94,11 @@ final class LeaderClient {
                 .setPartitions(relayPartitions.stream()
                         .map(each -> describe(each, image))
                         .toList());
-        return environment
-                .peers()
-                .send(leader, ApiKey.OUTBOX_APPEND, request, OutboxAppendResponse.class, REQUEST_TIMEOUT)
+        return timeout.call(
+                        REQUEST_TIMEOUT,
+                        limit -> environment
+                                .peers()
+                                .send(leader, ApiKey.OUTBOX_APPEND, request, OutboxAppendResponse.class, limit))
                 .whenCompleteAsync(
                         (response, failure) -> {
                             long now = environment.clock().monotonicNanos();

@@ -48,6 +48,7 @@ public final class OutboxRelay {
     private final RelayEnvironment environment;
     private final Executor thread;
     private final SinkRunner sinks;
+    private final RelayPace pace;
     private final OutageLogger outage;
     private final LongAdder relayedRows = new LongAdder();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -73,6 +74,7 @@ public final class OutboxRelay {
         this.source = source;
         this.environment = environment;
         this.thread = thread;
+        this.pace = new RelayPace(environment.clock());
         this.sinks = new SinkRunner(name, source.sinks(), environment, sinkThread);
         this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
         this.reconnectedNanos = environment.clock().monotonicNanos();
@@ -155,7 +157,11 @@ public final class OutboxRelay {
         }
         // The token must not overflow when writes increment it.
         long token = environment.random().nextLong() >>> 2;
-        return source.claim(environment.image().get().clusterId(), environment.nodeId(), token, SourceLease.DURATION)
+        return source.claim(
+                        environment.image().get().clusterId(),
+                        environment.nodeId(),
+                        token,
+                        pace.lease.limit(SourceLease.DURATION))
                 .thenComposeAsync(
                         claimed -> {
                             if (!claimed) {
@@ -166,7 +172,7 @@ public final class OutboxRelay {
                                 LOG.log(System.Logger.Level.INFO, "This node relays outbox {0}", name);
                             }
                             RelaySession started =
-                                    new RelaySession(name, source, token, environment, thread, relayedRows);
+                                    new RelaySession(name, source, token, pace, environment, thread, relayedRows);
                             session = started;
                             backlogDueNanos = environment.clock().monotonicNanos();
                             return started.start().thenApply(loaded -> Duration.ZERO);
@@ -177,11 +183,12 @@ public final class OutboxRelay {
     private CompletionStage<Duration> round(RelaySession current) {
         long began = environment.clock().monotonicNanos();
         if (began - backlogDueNanos >= 0) {
-            backlogDueNanos = began + BACKLOG_INTERVAL.toNanos();
+
             return source.backlog()
                     .thenComposeAsync(
                             read -> {
                                 backlog = read;
+                                backlogDueNanos = environment.clock().monotonicNanos() + BACKLOG_INTERVAL.toNanos();
                                 return round(current);
                             },
                             thread);
@@ -222,6 +229,9 @@ public final class OutboxRelay {
         failing = true;
         outage.failed(failure);
         RelaySession failed = session;
+        if (failed != null) {
+            pace.onFailure();
+        }
         endSession();
         // If the release fails too, the lease expires.
         return failed == null

@@ -16,7 +16,7 @@ final class RelayPartition {
     /** A leader waits this long for replication before it responds. A partition that needs longer is served in the background. */
     static final Duration APPEND_WAIT = Duration.ofMillis(100);
 
-    /** An older position would make the leader search too much of other producers' data. */
+    /** An older position is still correct, but makes the leader search more of other producers' data. */
     private static final Duration POSITION_AGE_MAX = Duration.ofSeconds(1);
 
     private static final Backoff RETRY = new Backoff(Duration.ofMillis(5), Duration.ofMillis(500));
@@ -96,10 +96,10 @@ final class RelayPartition {
     /** The position for a new batch, or null if the partition cannot take one now. */
     @Nullable
     LogPosition openPosition(long now) {
-        return batch == null && !requestOpen && hasPosition(now) && now - throttledUntilNanos >= 0 ? position : null;
+        return batch == null && !requestOpen && now - throttledUntilNanos >= 0 ? position : null;
     }
 
-    private boolean hasPosition(long now) {
+    private boolean hasRecentPosition(long now) {
         return position != null && now - positionNanos < POSITION_AGE_MAX.toNanos();
     }
 
@@ -109,17 +109,17 @@ final class RelayPartition {
 
     /** Whether the leader should receive the batch again, or a query for the position. */
     boolean needsRequest(long now) {
-        return !requestOpen && now - retryNanos >= 0 && (batch == null ? !hasPosition(now) : state == State.SENT);
+        return !requestOpen && now - retryNanos >= 0 && (batch == null ? !hasRecentPosition(now) : state == State.SENT);
     }
 
     /** Whether the relay can forget this partition. */
     boolean isIdle(long now) {
-        return !isBlocked() && !requestOpen && !hasPosition(now) && now - throttledUntilNanos >= 0;
+        return !isBlocked() && !requestOpen && !hasRecentPosition(now) && now - throttledUntilNanos >= 0;
     }
 
     /** How long requests have failed to reach the leader. */
-    Duration unreachableFor(long now) {
-        return failures == 0 ? Duration.ZERO : Duration.ofNanos(now - reachedNanos);
+    Duration unreachableFor() {
+        return failures == 0 ? Duration.ZERO : Duration.ofNanos(positionNanos - reachedNanos);
     }
 
     void throttle(Duration time, long now) {

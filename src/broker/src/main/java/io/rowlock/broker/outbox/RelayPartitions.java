@@ -52,11 +52,12 @@ final class RelayPartitions {
         return confirmed;
     }
 
-    /** The blocked partitions whose next request is due. */
-    List<RelayPartition> toRetry() {
+    /** The blocked partitions whose next request is due, except those whose lanes are being read. */
+    List<RelayPartition> toRetry(List<PartitionId> reading) {
         long now = clock.monotonicNanos();
         return byId.values().stream()
                 .filter(relayPartition -> relayPartition.isBlocked() && relayPartition.needsRequest(now))
+                .filter(relayPartition -> !reading.contains(relayPartition.id))
                 .toList();
     }
 
@@ -78,8 +79,7 @@ final class RelayPartitions {
     }
 
     boolean isAnyUnreachableFor(Duration time) {
-        long now = clock.monotonicNanos();
         return byId.values().stream()
-                .anyMatch(relayPartition -> relayPartition.unreachableFor(now).compareTo(time) > 0);
+                .anyMatch(relayPartition -> relayPartition.unreachableFor().compareTo(time) > 0);
     }
 }

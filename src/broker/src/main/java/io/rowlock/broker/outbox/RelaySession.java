@@ -63,6 +63,7 @@ final class RelaySession {
     private final String name;
     private final OutboxSource source;
     private final SourceLease lease;
+    private final RelayPace pace;
     private final RelayEnvironment environment;
     private final Executor thread;
     private final LongAdder relayedRows;
@@ -82,17 +83,19 @@ final class RelaySession {
             String name,
             OutboxSource source,
             long token,
+            RelayPace pace,
             RelayEnvironment environment,
             Executor thread,
             LongAdder relayedRows) {
         this.name = name;
         this.source = source;
-        this.lease = new SourceLease(source, token, environment.clock(), thread);
+        this.pace = pace;
+        this.lease = new SourceLease(source, token, pace.lease, environment.clock(), thread);
         this.environment = environment;
         this.thread = thread;
         this.relayedRows = relayedRows;
         this.relayPartitions = new RelayPartitions(environment.clock());
-        this.leaders = new LeaderClient(environment, thread);
+        this.leaders = new LeaderClient(environment, pace.appends, thread);
         this.positions = new PositionRewind(name, source, environment, thread);
         this.rejections = new ParkingCheck(environment, thread);
     }
@@ -173,23 +176,39 @@ final class RelaySession {
         int confirmed = relayPartitions.settle(settled, image);
         return positions.applyNew(image).thenCompose(rewound -> write(settled)).thenCompose(written -> {
             relayedRows.add(confirmed);
-            leaders.sendInBackground(relayPartitions.toRetry());
-            if (relayPartitions.pendingBytes() > OutboxSource.PENDING_MEMORY_MAX) {
+            boolean hasRoom = relayPartitions.pendingBytes() <= OutboxSource.PENDING_MEMORY_MAX;
+            // A lane keeps its position until its rows have arrived.
+            // Otherwise each slow read would be discarded.
+            List<PartitionId> readLanes = relayPartitions.takeReadable(hasRoom ? READ_LANES_MAX : 0);
+            leaders.sendInBackground(relayPartitions.toRetry(readLanes));
+            if (!hasRoom) {
                 return CompletableFuture.completedFuture(Activity.SOME);
             }
-            List<PartitionId> readLanes = relayPartitions.takeReadable(READ_LANES_MAX);
             BatchPlan plan = new BatchPlan(environment, relayPartitions, checked, image);
-            return source.poll(DUE_ROWS_MAX, DUE_BYTES_MAX)
-                    .thenComposeAsync(poll -> read(poll, readLanes), thread)
-                    .thenComposeAsync(rows -> relay(plan, readLanes, rows, !settled.isEmpty()), thread);
+            return source.poll(pace.scale(DUE_ROWS_MAX), pace.scale(DUE_BYTES_MAX))
+                    .thenComposeAsync(
+                            poll -> {
+                                polled = poll;
+                                return readAndRelay(plan, readLanes, !settled.isEmpty());
+                            },
+                            thread);
         });
     }
 
-    private CompletionStage<List<OutboxRow>> read(OutboxSource.Poll poll, List<PartitionId> readLanes) {
-        polled = poll;
-        return poll.hasRows()
-                ? source.read(readLanes, READ_ROWS_MAX, READ_BYTES_MAX)
+    private CompletionStage<Activity> readAndRelay(BatchPlan plan, List<PartitionId> readLanes, boolean settledAny) {
+        long began = environment.clock().monotonicNanos();
+        CompletionStage<List<OutboxRow>> read = polled.hasRows() || !readLanes.isEmpty()
+                ? source.read(readLanes, pace.scale(READ_ROWS_MAX), pace.scale(READ_BYTES_MAX))
                 : CompletableFuture.completedFuture(List.of());
+        return read.thenComposeAsync(
+                rows -> {
+                    Duration time = Duration.ofNanos(environment.clock().monotonicNanos() - began);
+                    return relay(plan, readLanes, rows, settledAny).thenApply(activity -> {
+                        pace.onRead(time);
+                        return activity;
+                    });
+                },
+                thread);
     }
 
     /** The result of the latest poll. */
@@ -215,7 +234,7 @@ final class RelaySession {
         Set<RelayPartition> targets = plan.route(rows.subList(0, rows.size() - deferred), readToEnd);
         boolean more = truncated
                 || Duration.ZERO.equals(polled.untilDue())
-                || parts.values().stream().anyMatch(RelaySession::isFull)
+                || parts.values().stream().anyMatch(this::isFull)
                 || readLanes.size() == READ_LANES_MAX;
         long now = environment.clock().monotonicNanos();
         CompletionStage<Void> sent = targets.isEmpty()
@@ -223,6 +242,7 @@ final class RelaySession {
                 : leaders.sendAndWait(targets.stream()
                                 .filter(relayPartition ->
                                         !relayPartition.isBlocked() && relayPartition.needsRequest(now))
+                                .filter(relayPartition -> !readLanes.contains(relayPartition.id))
                                 .toList())
                         .thenComposeAsync(positioned -> storeAndSend(plan), thread);
         return sent.thenApplyAsync(
@@ -237,9 +257,9 @@ final class RelaySession {
                 thread);
     }
 
-    private static boolean isFull(List<OutboxRow> part) {
-        return part.size() >= READ_ROWS_MAX
-                || part.stream().mapToLong(OutboxRow::size).sum() >= READ_BYTES_MAX;
+    private boolean isFull(List<OutboxRow> part) {
+        return part.size() >= pace.scale(READ_ROWS_MAX)
+                || part.stream().mapToLong(OutboxRow::size).sum() >= pace.scale(READ_BYTES_MAX);
     }
 
     private void nextEpoch() {

@@ -46,7 +46,7 @@ public final class OutboxSimulation extends SeededSimulation {
         return world.events;
     }
 
-    private static void advance(SimCluster cluster, OutboxWorkload workload, int seconds) {
+    static void advance(SimCluster cluster, OutboxWorkload workload, int seconds) {
         for (int step = 0; step < 50 * seconds; step++) {
             cluster.world.scheduler.advance(Duration.ofMillis(20));
             cluster.world.requireNoFailure();

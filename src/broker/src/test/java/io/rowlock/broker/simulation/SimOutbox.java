@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,12 @@ final class SimOutbox {
     final String name;
     final SimSinks sinks;
     MoveBug bug = MoveBug.NONE;
+
+    /** The lasting delay of each response to a relay. */
+    Duration latency = Duration.ZERO;
+
+    /** The rate at which a relay receives rows, or 0 for no limit. */
+    int bytesPerSecond;
 
     /** The positions of one group in partition 0, by topic. */
     final Map<String, Position> positions = new TreeMap<>();
@@ -118,7 +125,8 @@ final class SimOutbox {
                 .map(each -> Duration.ofMillis(each.dueMillis() - now))
                 .min(Comparator.naturalOrder())
                 .orElse(null);
-        return new OutboxSource.Poll(!rows.isEmpty(), untilDue, !sinks.isEmpty());
+        return new OutboxSource.Poll(
+                rows.values().stream().anyMatch(row -> row.lane() == null), untilDue, !sinks.isEmpty());
     }
 
     private void beginAsynchronousCommit() {
@@ -152,6 +160,10 @@ final class SimOutbox {
         }
     }
 
+    int waitingRows() {
+        return rows.size() + scheduled.size();
+    }
+
     boolean isEmpty() {
         return rows.isEmpty() && batches.isEmpty() && scheduled.isEmpty();
     }
@@ -165,7 +177,14 @@ final class SimOutbox {
     OutboxSource over(SimStoreConnection connection) {
         return new OutboxSource() {
             private <T> CompletionStage<T> call(Supplier<T> statement) {
-                return connection.call(() -> CompletableFuture.completedFuture(statement.get()));
+                return call(statement, result -> Stream.empty());
+            }
+
+            private <T> CompletionStage<T> call(Supplier<T> statement, Function<T, Stream<OutboxRow>> rowsOf) {
+                return connection.call(() -> {
+                    T result = statement.get();
+                    return transmit(result, rowsOf.apply(result));
+                });
             }
 
             @Override
@@ -175,22 +194,26 @@ final class SimOutbox {
 
             @Override
             public CompletionStage<Unfinished> unfinished() {
-                return call(() -> new Unfinished(
-                        List.copyOf(batches.values()),
-                        rows.values().stream()
-                                .flatMap(row -> Stream.ofNullable(row.lane()))
-                                .distinct()
-                                .toList()));
+                return call(
+                        () -> new Unfinished(
+                                List.copyOf(batches.values()),
+                                rows.values().stream()
+                                        .flatMap(row -> Stream.ofNullable(row.lane()))
+                                        .distinct()
+                                        .toList()),
+                        work -> work.batches().stream().flatMap(batch -> batch.rows().stream()));
             }
 
             @Override
             public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
-                return call(() -> {
-                    List<OutboxRow> found = new ArrayList<>();
-                    lanes.forEach(lane -> readLane(lane, rowsMax, bytesMax, found));
-                    readLane(null, rowsMax, bytesMax, found);
-                    return found;
-                });
+                return call(
+                        () -> {
+                            List<OutboxRow> found = new ArrayList<>();
+                            lanes.forEach(lane -> readLane(lane, rowsMax, bytesMax, found));
+                            readLane(null, rowsMax, bytesMax, found);
+                            return found;
+                        },
+                        List::stream);
             }
 
             @Override
@@ -248,6 +271,17 @@ final class SimOutbox {
                 // The connection ends with its process.
             }
         };
+    }
+
+    private <T> CompletionStage<T> transmit(T result, Stream<OutboxRow> content) {
+        if (bytesPerSecond == 0) {
+            return CompletableFuture.completedFuture(result);
+        }
+        Duration time = latency.plus(
+                Duration.ofSeconds(content.mapToLong(OutboxRow::size).sum()).dividedBy(bytesPerSecond));
+        CompletableFuture<T> received = new CompletableFuture<>();
+        world.scheduler.schedule(time, () -> received.complete(result));
+        return received;
     }
 
     private boolean takeLease(int nodeId, long token, Duration duration) {

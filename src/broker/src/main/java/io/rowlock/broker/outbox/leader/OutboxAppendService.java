@@ -42,7 +42,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OutboxAppendService implements PeerService<OutboxAppendRequest, OutboxAppendResponse> {
     /** How long a result waits for a repeated request. Without it, a long search would start again with each request. */
-    private static final Duration RESULT_RETENTION = Duration.ofSeconds(10);
+    private static final Duration RESULT_RETENTION = Duration.ofHours(1);
+
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
+
+    private record Append(CompletableFuture<ErrorCode> result, long startNanos) {}
 
     /** Checks only the framing and the CRC. The relay has applied the topic's rules. */
     private static final RecordBatchValidator INTEGRITY = new RecordBatchValidator(Integer.MAX_VALUE);
@@ -56,17 +60,20 @@ public final class OutboxAppendService implements PeerService<OutboxAppendReques
     private final Executor readers;
     private final Clock clock;
     private final Scheduler scheduler;
-    private final Map<BatchId, CompletableFuture<ErrorCode>> appends = new ConcurrentHashMap<>();
+    private final Map<BatchId, Append> appends = new ConcurrentHashMap<>();
+    private volatile long sweptNanos;
 
     public OutboxAppendService(ReplicaManager partitions, Executor readers, Clock clock, Scheduler scheduler) {
         this.partitions = partitions;
         this.readers = readers;
         this.clock = clock;
+        this.sweptNanos = clock.monotonicNanos();
         this.scheduler = scheduler;
     }
 
     @Override
     public CompletionStage<OutboxAppendResponse> handle(OutboxAppendRequest request) {
+        forgetOldResults();
         List<Attempt> attempts =
                 request.partitions().stream().map(this::attempt).toList();
         CompletableFuture<Void> done =
@@ -74,6 +81,15 @@ public final class OutboxAppendService implements PeerService<OutboxAppendReques
         return Stages.atMost(done, Duration.ofMillis(request.waitMs()), scheduler)
                 .thenApply(any -> new OutboxAppendResponse()
                         .setResults(attempts.stream().map(this::collect).toList()));
+    }
+
+    private void forgetOldResults() {
+        long now = clock.monotonicNanos();
+        if (now - sweptNanos > SWEEP_INTERVAL.toNanos()) {
+            sweptNanos = now;
+            appends.values()
+                    .removeIf(each -> each.result().isDone() && now - each.startNanos() > RESULT_RETENTION.toNanos());
+        }
     }
 
     private Attempt attempt(OutboxPartition target) {
@@ -96,9 +112,9 @@ public final class OutboxAppendService implements PeerService<OutboxAppendReques
         RecordBatch batch = new RecordBatch(records);
         BatchId id = new BatchId(partition.key().id(), batch.producerId(), batch.producerEpoch());
         CompletableFuture<ErrorCode> result = new CompletableFuture<>();
-        CompletableFuture<ErrorCode> earlier = appends.putIfAbsent(id, result);
+        Append earlier = appends.putIfAbsent(id, new Append(result, clock.monotonicNanos()));
         if (earlier != null) {
-            return new Attempt(target, id, earlier);
+            return new Attempt(target, id, earlier.result());
         }
         // An earlier append may have ended since the view was read, so the search needs a new one.
         PartitionView latest = partition.view();
@@ -119,10 +135,7 @@ public final class OutboxAppendService implements PeerService<OutboxAppendReques
         CompletableFuture<ErrorCode> result = attempt.result();
         BatchId id = attempt.id();
         if (id != null && result.isDone()) {
-            appends.remove(id, result);
-        } else if (id != null) {
-            CompletionStage<ErrorCode> pending = result;
-            pending.thenRun(() -> scheduler.schedule(RESULT_RETENTION, () -> appends.remove(id, result)));
+            appends.computeIfPresent(id, (any, stored) -> stored.result() == result ? null : stored);
         }
         Partition partition = partitions
                 .find(attempt.target().topicId(), "", attempt.target().index())

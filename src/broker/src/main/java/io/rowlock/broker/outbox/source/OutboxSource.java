@@ -43,8 +43,8 @@ public interface OutboxSource {
     /**
      * The result of {@link #poll}.
      *
-     * @param hasRows false if a read would certainly find nothing
-     * @param untilDue the time until the next scheduled record is due, or null if none is pending
+     * @param hasRows false if a read would certainly find nothing in the main queue
+     * @param untilDue the time until the next scheduled record is due, or null if none is due within 1 s
      */
     record Poll(boolean hasRows, @Nullable Duration untilDue, boolean hasSinks) {
         /** The result for a database whose SQL is too old to have scheduled records. */
