@@ -1,9 +1,13 @@
 package io.rowlock.sql;
 
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.GrowingTimeout;
+import io.rowlock.ports.SystemClock;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,14 +22,19 @@ final class Connections {
 
     /**
      * Overrides defaults of the application's database for one transaction. A pooler passes the session on to the application, so
-     * nothing may outlast the transaction. The statement timeout is below the socket timeout.
+     * nothing may outlast the transaction.
      */
     private static final List<String> BEGIN = List.of(
             "BEGIN ISOLATION LEVEL READ COMMITTED",
-            "SET LOCAL statement_timeout = '25s'",
+            "SET LOCAL statement_timeout = '%ss'",
             "SET LOCAL search_path = pg_catalog, pg_temp",
             "SET LOCAL bytea_output = hex");
 
+    /** It is below the default socket timeout by {@link #RESPONSE_TIME}. Both grow for a statement that needs longer. */
+    private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(25);
+
+    private static final Duration RESPONSE_TIME = Duration.ofSeconds(5);
+    private static final String QUERY_CANCELED = "57014";
     private static final String TOO_MANY_CONNECTIONS = "53300";
 
     private static final Set<String> NOT_INSTALLED = Set.of("3F000", "42883", "42P01");
@@ -36,6 +45,8 @@ final class Connections {
 
     private final Opener opener;
     private final boolean retain;
+    private final Clock clock = new SystemClock();
+    private final GrowingTimeout timeout = new GrowingTimeout(clock);
 
     private volatile @Nullable Connection current;
     private volatile boolean closed;
@@ -92,14 +103,42 @@ final class Connections {
     /** Runs a query as one transaction and in one round trip, so that a paused node holds no lock. */
     <T> List<T> query(Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)
             throws SQLException {
-        List<String> before = retain ? BEGIN : List.of();
-        String text = before.isEmpty() ? sql : String.join("; ", before) + "; " + sql + "; COMMIT";
+        if (!retain) {
+            return execute(connection, sql, 0, mapper, parameters);
+        }
+        long start = clock.monotonicNanos();
+        Duration limit = timeout.limit(STATEMENT_TIMEOUT);
+        if (!limit.equals(STATEMENT_TIMEOUT)) {
+            connection.setNetworkTimeout(
+                    Runnable::run, (int) limit.plus(RESPONSE_TIME).toMillis());
+        }
+        String text = String.join("; ", BEGIN).formatted(limit.toSeconds()) + "; " + sql + "; COMMIT";
+        try {
+            List<T> results = execute(connection, text, BEGIN.size(), mapper, parameters);
+            timeout.onEnd(start, limit);
+            return results;
+        } catch (SQLException e) {
+            // A server that does not respond must not delay the change to its successor.
+            if (QUERY_CANCELED.equals(e.getSQLState())) {
+                timeout.onEnd(start, limit);
+            }
+            throw e;
+        }
+    }
+
+    private static <T> List<T> execute(
+            Connection connection,
+            String text,
+            int skippedResults,
+            SqlFunction<ResultSet, T> mapper,
+            Object... parameters)
+            throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(text)) {
             for (int i = 0; i < parameters.length; i++) {
                 statement.setObject(i + 1, parameters[i]);
             }
             statement.execute();
-            for (int i = 0; i < before.size(); i++) {
+            for (int i = 0; i < skippedResults; i++) {
                 statement.getMoreResults();
             }
             List<T> results = new ArrayList<>();
@@ -110,6 +149,16 @@ final class Connections {
             }
             return results;
         }
+    }
+
+    /** Whether the installed script has this function. */
+    boolean hasFunction(Connection connection, String name) throws SQLException {
+        return query(
+                        connection,
+                        "SELECT pg_catalog.to_regproc(?::text) IS NOT NULL",
+                        row -> row.getBoolean(1),
+                        "rowlock." + name)
+                .get(0);
     }
 
     /**

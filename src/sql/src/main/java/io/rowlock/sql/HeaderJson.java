@@ -8,8 +8,9 @@ import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** Writes a record's headers as JSON that PostgreSQL accepts. */
+/** Converts between a record's headers and JSON that PostgreSQL accepts. */
 final class HeaderJson {
     private static final char REPLACEMENT = 0xFFFD;
 
@@ -42,6 +43,30 @@ final class HeaderJson {
                             : new JsonObject().put("base64", Base64.getEncoder().encodeToString(value)));
         }
         return all.encode();
+    }
+
+    /** Reads an array that {@code rowlock.produce} takes, or an {@link #object}. */
+    static List<OutboxRow.Header> parse(String json) {
+        if (json.startsWith("{")) {
+            return new JsonObject(json)
+                    .stream()
+                            .map(each -> new OutboxRow.Header(each.getKey(), bytes(each.getValue())))
+                            .toList();
+        }
+        return new JsonArray(json)
+                .stream()
+                        .map(JsonObject.class::cast)
+                        .map(each -> new OutboxRow.Header(
+                                each.getString("key"),
+                                bytes(each.containsKey("value") ? each.getValue("value") : each)))
+                        .toList();
+    }
+
+    private static byte @Nullable [] bytes(@Nullable Object value) {
+        if (value instanceof JsonObject binary) {
+            return Base64.getDecoder().decode(binary.getString("base64"));
+        }
+        return value == null ? null : value.toString().getBytes(UTF_8);
     }
 
     /** PostgreSQL's text has no NUL. */

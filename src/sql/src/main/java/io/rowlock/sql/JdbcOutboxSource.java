@@ -13,6 +13,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -27,7 +28,7 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An outbox in PostgreSQL. Each call blocks, and uses the functions of {@code outbox-1.sql}.
+ * An outbox in PostgreSQL. Each call blocks, and uses the newest functions that the database has.
  *
  * <p>No statement has the schema {@code public} in its search path. Otherwise a role that may create objects there could add an overload,
  * which would run with the relay's rights.
@@ -45,6 +46,19 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String READ =
             OutboxRows.selectLeading("SELECT *, ordinality AS n FROM rowlock.outbox_read(?, ?, ?) WITH ORDINALITY");
 
+    private static final String CURSOR = "nullif(?::text, '')::rowlock.outbox_cursor";
+    private static final String LANE_STARTS =
+            "?, pg_catalog.array_append(?::bigint[], rowlock.outbox_first_id(" + CURSOR + "))";
+    private static final String READ_FROM = OutboxRows.selectLeading(
+            "SELECT *, ordinality AS n FROM rowlock.outbox_read_from(" + LANE_STARTS + ", ?, ?) WITH ORDINALITY");
+    private static final String POLL = "SELECT has_rows, next_due_ms, has_sinks, '' FROM rowlock.outbox_poll(?, ?)";
+    private static final String POLL_FROM =
+            "SELECT has_rows, next_due_ms, ? OR EXISTS (SELECT FROM rowlock.sink WHERE active), pg_catalog.left(next_cursor, 1000000) FROM rowlock.outbox_poll_from("
+                    + CURSOR + ", ?, ?)";
+    private static final String CHANGES = "?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?";
+    private static final String WRITE = "SELECT '(0,1)' WHERE rowlock.outbox_write(" + CHANGES + ")";
+    private static final String APPLY = "SELECT place FROM rowlock.outbox_apply(" + CHANGES
+            + ", ?, ?, ?::text::tid) AS place WHERE place IS NOT NULL";
     private static final String BATCH_ROWS = OutboxRows.selectAll("""
             SELECT o.*, r.n FROM rowlock.outbox_batch AS b, pg_catalog.unnest(b.row_ids) WITH ORDINALITY AS r (id, n),
                 LATERAL (SELECT * FROM rowlock.outbox WHERE lane IN ('', b.lane) AND id = r.id LIMIT 1) AS o
@@ -53,8 +67,14 @@ public final class JdbcOutboxSource implements OutboxSource {
     private static final String BACKLOG = """
             SELECT (SELECT count(*) FROM (SELECT FROM rowlock.outbox LIMIT ?) AS o),
                 (SELECT extract(epoch FROM clock_timestamp() - min(created_at)) * 1000.0 FROM rowlock.outbox_lanes())::bigint,
-                (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p),
-                pg_catalog.to_regproc('rowlock.outbox_poll') IS NOT NULL""";
+                (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p)""";
+    private static final String BACKLOG_FROM =
+            "SELECT waiting, (extract(epoch FROM clock_timestamp() - oldest) * 1000.0)::bigint,"
+                    + " (SELECT count(*) FROM (SELECT FROM rowlock.outbox_parked LIMIT ?) AS p) FROM rowlock.outbox_count_from("
+                    + LANE_STARTS + ", ?)";
+
+    /** A dump that is loaded into an attached database brings rows that the cursor cannot notice. */
+    private static final int BACKLOGS_PER_FULL_SEARCH = 30;
 
     private static final String POSITIONS = """
             SELECT group_id, topic, partition_index, next_offset, topic_id, coalesce(leader_epoch, -1), version,
@@ -70,31 +90,41 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     private final Connections connections;
     private final boolean isAttached;
-    private final Connections sinkConnections;
+    private final JdbcSinkStore sinks;
     private final @Nullable Principal principal;
 
     /** False until the owner of the database has run a script with scheduled records. */
     private boolean canPoll;
 
-    private JdbcOutboxSource(Supplier<Connections> connections, @Nullable Principal principal, boolean isAttached) {
-        this.isAttached = isAttached;
+    private boolean hasCursor;
+    private LiveRows live = new LiveRows();
+    private int backlogs;
+
+    /** Once true, it is checked only after each {@link #backlog}, because a busy sink leaves many dead rows. */
+    private boolean hasSinks;
+
+    private JdbcOutboxSource(Supplier<Connections> connections, @Nullable SourceSettings attached) {
+        this.isAttached = attached != null;
         this.connections = connections.get();
-        this.sinkConnections = connections.get();
-        this.principal = principal;
+        this.principal = attached == null ? null : attached.principal();
+        this.sinks = new JdbcSinkStore(connections.get(), principal, attached == null ? null : attached.tableOwner());
     }
 
     /** The outbox of the cluster's database. Each call borrows a connection, which must be in auto-commit mode. */
     public static JdbcOutboxSource pooled(DataSource pool) {
-        return new JdbcOutboxSource(() -> Connections.borrowed(pool), null, false);
+        return new JdbcOutboxSource(() -> Connections.borrowed(pool), null);
     }
 
     /** The outbox of an application's database, over one connection, and one more for sinks. Each is opened when it is needed. */
     public static JdbcOutboxSource of(SourceSettings settings) {
-        return new JdbcOutboxSource(() -> Connections.dedicated(settings), settings.principal(), true);
+        return new JdbcOutboxSource(() -> Connections.dedicated(settings), settings);
     }
 
     @Override
     public CompletionStage<Boolean> claim(String clusterId, int nodeId, long token, Duration lease) {
+        live = new LiveRows();
+        canPoll = false;
+        hasCursor = false;
         return connections.call(connection -> query(
                         connection,
                         "SELECT rowlock.outbox_claim(?, ?, ?, ?)",
@@ -108,12 +138,17 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public CompletionStage<Unfinished> unfinished() {
-        return connections.call(connection -> new Unfinished(
-                storedBatches(connection),
-                query(
-                        connection,
-                        "SELECT lane FROM rowlock.outbox_lanes() WHERE lane <> ''",
-                        row -> OutboxRows.partitionOf(row.getString(1)))));
+        return connections
+                .call(connection -> new Unfinished(
+                        storedBatches(connection),
+                        query(
+                                connection,
+                                "SELECT lane FROM rowlock.outbox_lanes() WHERE lane <> ''",
+                                row -> OutboxRows.partitionOf(row.getString(1)))))
+                .thenApply(work -> {
+                    live.onLoaded(work);
+                    return work;
+                });
     }
 
     private List<StoredBatch> storedBatches(Connection connection) throws SQLException {
@@ -140,77 +175,102 @@ public final class JdbcOutboxSource implements OutboxSource {
         if (!canPoll) {
             return CompletableFuture.completedFuture(Poll.UNSUPPORTED);
         }
-        return connections.call(connection -> query(
-                        connection,
-                        "SELECT has_rows, next_due_ms, has_sinks FROM rowlock.outbox_poll(?, ?)",
-                        row -> new Poll(
-                                row.getBoolean(1),
-                                row.getObject(2) == null ? null : Duration.ofMillis(row.getLong(2)),
-                                row.getBoolean(3)),
-                        rowsMax,
-                        bytesMax)
-                .get(0));
+        Object[] parameters =
+                hasCursor ? new Object[] {hasSinks, live.cursor, rowsMax, bytesMax} : new Object[] {rowsMax, bytesMax};
+        return connections.call(
+                connection -> query(connection, hasCursor ? POLL_FROM : POLL, this::onPolled, parameters)
+                        .get(0));
+    }
+
+    private Poll onPolled(ResultSet row) throws SQLException {
+        hasSinks = row.getBoolean(3);
+        live.cursor = row.getString(4);
+        return new Poll(
+                row.getBoolean(1), row.getObject(2) == null ? null : Duration.ofMillis(row.getLong(2)), hasSinks);
     }
 
     @Override
     public CompletionStage<List<OutboxRow>> read(List<PartitionId> lanes, int rowsMax, int bytesMax) {
-        String[] names = Stream.concat(lanes.stream().map(OutboxRows::laneOf), Stream.of(""))
+        String[] names = withMainQueue(lanes);
+        Object[] parameters = hasCursor
+                ? new Object[] {
+                    READ_MEMORY_MAX, names, live.firstIds(lanes), live.cursor, rowsMax, bytesMax, READ_MEMORY_MAX
+                }
+                : new Object[] {READ_MEMORY_MAX, names, rowsMax, bytesMax, READ_MEMORY_MAX};
+        return connections.call(connection -> {
+            List<OutboxRow> rows = query(connection, hasCursor ? READ_FROM : READ, this::toRow, parameters);
+            live.onRead(rows);
+            return rows;
+        });
+    }
+
+    private static String[] withMainQueue(List<PartitionId> lanes) {
+        return Stream.concat(lanes.stream().map(OutboxRows::laneOf), Stream.of(""))
                 .toArray(String[]::new);
-        return connections.call(connection ->
-                query(connection, READ, this::toRow, READ_MEMORY_MAX, names, rowsMax, bytesMax, READ_MEMORY_MAX));
     }
 
     @Override
     public CompletionStage<Boolean> write(long token, Duration lease, OutboxChanges changes) {
         List<StoredBatch> batches = changes.batches();
-        return connections.call(connection -> query(
-                        connection,
-                        "SELECT rowlock.outbox_write(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                        row -> row.getBoolean(1),
-                        token,
-                        lease.toMillis(),
-                        changes.parked().stream()
-                                .mapToLong(OutboxChanges.Parked::rowId)
-                                .toArray(),
-                        texts(changes.parked(), parked -> OutboxRows.laneOf(parked.lane())),
-                        texts(changes.parked(), parked -> parked.reason().name()),
-                        texts(changes.parked(), OutboxChanges.Parked::message),
-                        texts(changes.finished(), OutboxRows::laneOf),
-                        texts(changes.cancelled(), OutboxRows::laneOf),
-                        texts(changes.released(), OutboxRows::laneOf),
-                        changes.held().stream()
-                                .mapToLong(OutboxChanges.Held::rowId)
-                                .toArray(),
-                        texts(changes.held(), held -> OutboxRows.laneOf(held.lane())),
-                        texts(batches, batch -> OutboxRows.laneOf(batch.partition())),
-                        batches.stream().mapToLong(StoredBatch::producerId).toArray(),
-                        batches.stream().mapToInt(StoredBatch::producerEpoch).toArray(),
-                        batches.stream()
-                                .mapToInt(batch -> batch.position().leaderEpoch())
-                                .toArray(),
-                        batches.stream()
-                                .mapToLong(batch -> batch.position().highWatermark())
-                                .toArray(),
-                        texts(
-                                batches,
-                                batch -> batch.rows().stream()
-                                        .map(row -> Long.toString(row.id()))
-                                        .collect(Collectors.joining(",", "{", "}"))))
-                .get(0));
+        List<Object> parameters = new ArrayList<>(List.of(
+                token,
+                lease.toMillis(),
+                changes.parked().stream().mapToLong(OutboxChanges.Parked::rowId).toArray(),
+                texts(changes.parked(), parked -> OutboxRows.laneOf(parked.lane())),
+                texts(changes.parked(), parked -> parked.reason().name()),
+                texts(changes.parked(), OutboxChanges.Parked::message),
+                texts(changes.finished(), OutboxRows::laneOf),
+                texts(changes.cancelled(), OutboxRows::laneOf),
+                texts(changes.released(), OutboxRows::laneOf),
+                changes.held().stream().mapToLong(OutboxChanges.Held::rowId).toArray(),
+                texts(changes.held(), held -> OutboxRows.laneOf(held.lane())),
+                texts(batches, batch -> OutboxRows.laneOf(batch.partition())),
+                batches.stream().mapToLong(StoredBatch::producerId).toArray(),
+                batches.stream().mapToInt(StoredBatch::producerEpoch).toArray(),
+                batches.stream()
+                        .mapToInt(batch -> batch.position().leaderEpoch())
+                        .toArray(),
+                batches.stream()
+                        .mapToLong(batch -> batch.position().highWatermark())
+                        .toArray(),
+                texts(
+                        batches,
+                        batch -> batch.rows().stream()
+                                .map(row -> Long.toString(row.id()))
+                                .collect(Collectors.joining(",", "{", "}")))));
+        if (hasCursor) {
+            parameters.addAll(live.hintsFor(changes));
+        }
+        return connections.call(connection -> {
+            List<String> applied =
+                    query(connection, hasCursor ? APPLY : WRITE, row -> row.getString(1), parameters.toArray());
+            if (applied.isEmpty()) {
+                return false;
+            }
+            live.leasePlace = applied.get(0);
+            live.onWritten(changes);
+            return true;
+        });
     }
 
     @Override
     public CompletionStage<Backlog> backlog() {
-        return connections.call(connection -> query(
-                        connection,
-                        BACKLOG,
-                        row -> {
-                            canPoll = row.getBoolean(4);
-                            return new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3));
-                        },
-                        COUNT_MAX,
-                        COUNT_MAX)
-                .get(0));
+        hasSinks = false;
+        if (isAttached && ++backlogs % BACKLOGS_PER_FULL_SEARCH == 0) {
+            live.cursor = "";
+        }
+        return connections.call(connection -> {
+            hasCursor = hasCursor || connections.hasFunction(connection, "outbox_poll_from");
+            canPoll = canPoll || hasCursor || connections.hasFunction(connection, "outbox_poll");
+            List<PartitionId> lanes = live.lanes();
+            Object[] parameters = hasCursor
+                    ? new Object[] {COUNT_MAX, withMainQueue(lanes), live.firstIds(lanes), live.cursor, COUNT_MAX}
+                    : new Object[] {COUNT_MAX, COUNT_MAX};
+            SqlFunction<ResultSet, Backlog> mapper =
+                    row -> new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3));
+            return query(connection, hasCursor ? BACKLOG_FROM : BACKLOG, mapper, parameters)
+                    .get(0);
+        });
     }
 
     @Override
@@ -253,7 +313,7 @@ public final class JdbcOutboxSource implements OutboxSource {
 
     @Override
     public SinkStore sinks() {
-        return new JdbcSinkStore(sinkConnections, principal);
+        return sinks;
     }
 
     @Override
@@ -264,7 +324,7 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public void close() {
         connections.close();
-        sinkConnections.close();
+        sinks.close();
     }
 
     private <T> List<T> query(Connection connection, String sql, SqlFunction<ResultSet, T> mapper, Object... parameters)

@@ -1,59 +1,79 @@
 package io.rowlock.sql;
 
-import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.outbox.source.SinkChanges;
-import io.rowlock.broker.outbox.source.SinkChanges.Command;
-import io.rowlock.broker.outbox.source.SinkChanges.Parked;
-import io.rowlock.broker.outbox.source.SinkChanges.Row;
 import io.rowlock.broker.outbox.source.SinkRecord;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.security.Principal;
 import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The sinks of a database in PostgreSQL. Each call blocks, and uses the functions of {@code sink-1.sql} and {@code table-1.sql}. */
+/** The sinks of a database in PostgreSQL. Each call blocks, and uses the newest functions that the database has. */
 final class JdbcSinkStore implements SinkStore {
     /** The schema's owner can write any row, so the query has the limits of the functions. */
     private static final String LOAD = """
             SELECT s.id, left(s.topic, 250), left(s.role_name, 1000), s.token, s.topic_id, left(s.problem, 2000),
                 p.partitions, p.epochs, p.offsets, p.ends, upper(s.mode),
                 EXISTS (SELECT FROM pg_attribute WHERE attrelid = s.target_table AND attname = 'key' AND atttypid = 'bytea'::regtype),
-                s.id IN (SELECT sink_id FROM rowlock.sink_parked LIMIT 10000)
+                left(s.target_topic, 250), %s
             FROM (SELECT * FROM rowlock.sink WHERE active AND mode IN ('intake', 'latest', 'all') ORDER BY id LIMIT 100) AS s, LATERAL (
                 SELECT array_agg(partition) AS partitions, array_agg(leader_epoch) AS epochs, array_agg(next_offset) AS offsets,
                     array_agg(end_offset) AS ends
                 FROM (SELECT * FROM rowlock.sink_position WHERE sink_id = s.id LIMIT 100000) AS limited) AS p""";
 
-    private static final String ADVANCE = "rowlock.sink_advance(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    private static final String WRITE_INTAKE = "SELECT rowlock.sink_write_intake(" + ADVANCE + ", ?, ?, ?, ?, ?, ?, ?)";
-    private static final String WRITE_TABLE =
-            "SELECT rowlock.sink_write_table(" + ADVANCE + ", ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    private static final String LOAD_RELEASED =
+            LOAD.formatted("s.id IN (SELECT sink_id FROM rowlock.sink_parked LIMIT 10000), false, false, NULL");
+    private static final String LOAD_CURRENT = LOAD.formatted("""
+            EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id),
+            EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id AND retry_at <= now()), s.as_owner AND s.role_name <> session_user,
+            left(rowlock.table_problem(s.target_table, s.table_name, s.former_name), 1000), rowlock.table_observe(s)""");
+
+    /** It ends with the record that reaches 4 MiB. No record that a node has parked exceeds the other limit. */
+    private static final String DUE_RETRIES = """
+            SELECT DISTINCT ON (partition, record_offset) id, partition, record_offset, record_millis, key, value, coalesce(headers, '[]') FROM (
+                SELECT *, sum(bytes) OVER (ORDER BY retry_at, id) - bytes AS bytes_before FROM (
+                    SELECT *, coalesce(octet_length(key), 0)::bigint + coalesce(octet_length(value), 0) + coalesce(octet_length(headers), 0) AS bytes
+                    FROM rowlock.sink_parked WHERE sink_id = ? AND retry_at <= now() ORDER BY retry_at, id LIMIT ?) AS due) AS counted
+            WHERE bytes_before < 4 << 20 AND bytes < 56 << 20 ORDER BY partition, record_offset""";
 
     private final Connections connections;
     private final @Nullable Principal principal;
 
+    /** By role. */
+    private final Map<String, Connections> tableOwners;
+
+    private boolean hasOldSql = true;
+
     /** @param principal null for the role that created each sink */
-    JdbcSinkStore(Connections connections, @Nullable Principal principal) {
+    JdbcSinkStore(Connections connections, @Nullable Principal principal, @Nullable SourceSettings tableOwner) {
         this.connections = connections;
         this.principal = principal;
+        this.tableOwners = tableOwner == null
+                ? Map.of()
+                : Map.of(Objects.requireNonNull(tableOwner.username()), Connections.dedicated(tableOwner));
     }
 
     @Override
     public CompletionStage<List<Sink>> load() {
-        return connections.call(connection -> connections.query(connection, LOAD, this::toSink));
+        return connections
+                .call(connection -> {
+                    hasOldSql = hasOldSql && !connections.hasFunction(connection, "sink_store_rows");
+                    return connections.query(connection, hasOldSql ? LOAD_RELEASED : LOAD_CURRENT, this::toSink);
+                })
+                // The database may have been restored from before its upgrade.
+                .whenComplete((sinks, failure) -> hasOldSql |= failure != null);
     }
 
     private Sink toSink(ResultSet row) throws SQLException {
@@ -72,84 +92,57 @@ final class JdbcSinkStore implements SinkStore {
                 row.getLong(1),
                 row.getString(2),
                 Sink.Mode.valueOf(row.getString(11)),
-                row.getBoolean(12),
+                new Sink.Target(
+                        row.getString(13),
+                        row.getBoolean(12),
+                        row.getBoolean(16) ? row.getString(3) : null,
+                        row.getString(17),
+                        hasOldSql),
                 principal == null ? Principal.user(row.getString(3)) : principal,
                 row.getLong(4),
                 row.getObject(5, UUID.class),
                 positions,
                 row.getString(6),
-                row.getBoolean(13));
+                row.getBoolean(14),
+                row.getBoolean(15));
     }
 
     @Override
     public CompletionStage<OptionalInt> write(Sink sink, long nextToken, SinkChanges changes) {
-        List<Object> parameters = advanceParameters(sink, nextToken, changes);
-        boolean isIntake = sink.mode() == Sink.Mode.INTAKE;
-        if (isIntake) {
-            addCommands(changes.commands(), parameters);
-        } else {
-            addRows(changes, parameters);
+        String role = sink.target().writer();
+        Connections login = role == null ? connections : tableOwners.get(role);
+        if (login == null) {
+            return CompletableFuture.failedFuture(new IllegalStateException("The table needs the login of role " + role
+                    + ": add table-owner and table-owner-password to the source's settings"));
         }
-        return connections.call(connection -> connections
-                .query(
-                        connection,
-                        isIntake ? WRITE_INTAKE : WRITE_TABLE,
-                        row -> row.getObject(1) == null ? OptionalInt.empty() : OptionalInt.of(row.getInt(1)),
-                        parameters.toArray())
-                .get(0));
+        SinkWrite write = new SinkWrite(sink, nextToken, changes);
+        SqlFunction<ResultSet, OptionalInt> mapper =
+                row -> row.getObject(1) == null ? OptionalInt.empty() : OptionalInt.of(row.getInt(1));
+        return login.call(connection ->
+                login.query(connection, write.sql(), mapper, write.parameters()).get(0));
     }
 
-    private static List<Object> advanceParameters(Sink sink, long nextToken, SinkChanges changes) {
-        Collection<Position> positions = changes.positions().values();
-        List<Parked> parked = changes.parked();
-        return new ArrayList<>(List.of(
-                sink.id(),
-                sink.token(),
-                nextToken,
-                changes.topicId(),
-                changes.positions().keySet().stream()
-                        .mapToInt(Integer::intValue)
-                        .toArray(),
-                positions.stream().mapToInt(Position::leaderEpoch).toArray(),
-                positions.stream().mapToLong(Position::nextOffset).toArray(),
-                positions.stream().mapToLong(Position::endOffset).toArray(),
-                parked.stream().mapToInt(Parked::partition).toArray(),
-                parked.stream().mapToLong(Parked::offset).toArray(),
-                parked.stream().map(Parked::key).toArray(byte[][]::new),
-                parked.stream().map(Parked::value).toArray(byte[][]::new),
-                parked.stream().map(each -> each.reason().name()).toArray(String[]::new),
-                parked.stream()
-                        .map(each -> HeaderJson.withoutNul(each.message()))
-                        .toArray(String[]::new)));
+    @Override
+    public CompletionStage<Map<Long, SinkRecord>> dueRetries(Sink sink, int limit) {
+        return connections.call(connection -> {
+            Map<Long, SinkRecord> due = new LinkedHashMap<>();
+            connections
+                    .query(connection, DUE_RETRIES, JdbcSinkStore::toRetry, sink.id(), limit)
+                    .forEach(each -> due.put(each.getKey(), each.getValue()));
+            return due;
+        });
     }
 
-    private static void addCommands(List<Command> commands, List<Object> parameters) {
-        addRecords(commands.stream().map(Command::record).toList(), HeaderJson::array, parameters);
-        parameters.add(commands.stream().map(Command::id).toArray(String[]::new));
-        parameters.add(commands.stream().map(Command::dueMillis).toArray(Long[]::new));
-    }
-
-    private static void addRows(SinkChanges changes, List<Object> parameters) {
-        List<Row> rows = changes.rows();
-        addRecords(rows.stream().map(Row::record).toList(), HeaderJson::object, parameters);
-        parameters.add(rows.stream().mapToLong(row -> row.record().timestamp()).toArray());
-        parameters.add(rows.stream().map(Row::keyJson).toArray(String[]::new));
-        parameters.add(rows.stream().map(Row::valueJson).toArray(String[]::new));
-        parameters.add(
-                changes.cleared().keySet().stream().mapToInt(Integer::intValue).toArray());
-        parameters.add(
-                changes.cleared().values().stream().mapToLong(Long::longValue).toArray());
-    }
-
-    private static void addRecords(
-            List<SinkRecord> records, Function<List<OutboxRow.Header>, String> headerJson, List<Object> parameters) {
-        parameters.add(records.stream().mapToInt(SinkRecord::partition).toArray());
-        parameters.add(records.stream().mapToLong(SinkRecord::offset).toArray());
-        parameters.add(records.stream().map(SinkRecord::key).toArray(byte[][]::new));
-        parameters.add(records.stream().map(SinkRecord::value).toArray(byte[][]::new));
-        parameters.add(records.stream()
-                .map(each -> each.headers().isEmpty() ? null : headerJson.apply(each.headers()))
-                .toArray(String[]::new));
+    private static Map.Entry<Long, SinkRecord> toRetry(ResultSet row) throws SQLException {
+        return Map.entry(
+                row.getLong(1),
+                new SinkRecord(
+                        row.getInt(2),
+                        row.getLong(3),
+                        row.getLong(4),
+                        row.getBytes(5),
+                        row.getBytes(6),
+                        HeaderJson.parse(row.getString(7))));
     }
 
     @Override
@@ -164,10 +157,18 @@ final class JdbcSinkStore implements SinkStore {
     @Override
     public void disconnect() {
         connections.disconnect();
+        tableOwners.values().forEach(Connections::disconnect);
     }
 
     @Override
     public void reconnect() {
         connections.reconnect();
+        tableOwners.values().forEach(Connections::reconnect);
+    }
+
+    /** Any thread. */
+    void close() {
+        connections.close();
+        tableOwners.values().forEach(Connections::close);
     }
 }

@@ -16,13 +16,15 @@ import org.postgresql.Driver;
  *
  * @param name the source's name in logs and metrics
  * @param principal the identity of all rows, or null for the role that inserted each row
+ * @param tableOwner the login for the tables of {@code rowlock.materialize_as_owner}, or null
  */
 public record SourceSettings(
         String name,
         String url,
         @Nullable String username,
         @Nullable String password,
-        @Nullable Principal principal) {
+        @Nullable Principal principal,
+        @Nullable SourceSettings tableOwner) {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]{1,64}");
 
     /** The driver logs a URL that it cannot parse, so such a URL must not reach it. */
@@ -39,6 +41,16 @@ public record SourceSettings(
             throw new IllegalArgumentException(
                     "the URL is invalid: write one such as jdbc:postgresql://host:5432/shop, and give the credentials separately");
         }
+    }
+
+    /** Without a login for tables. */
+    public SourceSettings(
+            String name,
+            String url,
+            @Nullable String username,
+            @Nullable String password,
+            @Nullable Principal principal) {
+        this(name, url, username, password, principal, null);
     }
 
     /**

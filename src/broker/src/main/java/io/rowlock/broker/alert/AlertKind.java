@@ -29,7 +29,7 @@ public enum AlertKind {
     OUTBOX_DELAYED(Severity.WARNING, "Query rowlock.v_outbox_backlog in that database for the blocked partitions."),
     OUTBOX_PARKED(Severity.WARNING, "Query rowlock.v_outbox_parked in that database, and retry or discard the rows."),
     SINK_PROBLEM(Severity.WARNING, "Fix the cause, and the sink continues. See docs/manage/sinks.md."),
-    SINK_PARKED(Severity.WARNING, "Query rowlock.v_sink_parked in that database, and discard what you have handled."),
+    SINK_PARKED(Severity.WARNING, "Query rowlock.v_sink_parked in that database, and retry or discard the rows."),
     LINK_PROBLEMS(Severity.WARNING, "Run rowlock link status for all problems. See docs/manage/links.md."),
     LINK_DELAYED(
             Severity.WARNING,

@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
+import io.rowlock.broker.outbox.source.SinkRecord;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.security.Principal;
@@ -58,7 +59,18 @@ final class SimSinks {
     /** @param target receives each applied write */
     Entry add(String topic, Sink.Mode mode, Consumer<SinkChanges> target) {
         Entry entry = new Entry(
-                new Sink(entries.size(), topic, mode, true, Principal.ANONYMOUS, 0, null, Map.of(), null, false),
+                new Sink(
+                        entries.size(),
+                        topic,
+                        mode,
+                        new Sink.Target(null, true, null, null, false),
+                        Principal.ANONYMOUS,
+                        0,
+                        null,
+                        Map.of(),
+                        null,
+                        false,
+                        false),
                 target);
         entries.add(entry);
         return entry;
@@ -71,6 +83,11 @@ final class SimSinks {
     /** A process's view of these sinks. */
     SinkStore over(SimStoreConnection connection) {
         return new SinkStore() {
+            @Override
+            public CompletionStage<Map<Long, SinkRecord>> dueRetries(Sink sink, int limit) {
+                return connection.call(() -> CompletableFuture.completedFuture(Map.of()));
+            }
+
             @Override
             public CompletionStage<List<Sink>> load() {
                 return connection.call(() -> CompletableFuture.completedFuture(

@@ -241,6 +241,8 @@ class MaterializeTest {
 
         own("DROP TABLE renamed");
         shop.run("SELECT rowlock.produce('locked', 'c', '3')");
+        awaitRows("unlocked", "a=1", "b=2", "c=3");
+        own("SELECT rowlock.dematerialize(target) FROM rowlock.v_sinks WHERE problem LIKE '%was dropped%'");
         shop.await("SELECT target FROM rowlock.v_sinks WHERE topic = 'locked'", "unlocked");
     }
 

@@ -53,6 +53,19 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
         return withApplication(admin, owner, name + "_app");
     }
 
+    /** Like {@link #create}, with the script of release 1.0.0. */
+    static OutboxDatabase createWithFirstSinks(PostgresAccess admin, String name) {
+        PostgresAccess owner = createEmpty(admin, name);
+        String script = InstallScript.text();
+        run(owner, script.substring(0, script.indexOf(InstallScript.part("columns-1"))));
+        return withApplication(admin, owner, name + "_app");
+    }
+
+    /** Runs statements as the owner. */
+    void own(String... statements) {
+        run(owner, statements);
+    }
+
     void attachTo(EmbeddedBroker broker, String name) {
         broker.attachOutbox(name, owner.url(), owner.user(), owner.password());
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests scheduled records in an application's database, relayed by an embedded broker. */
 class ScheduleTest {
@@ -168,6 +170,74 @@ class ScheduleTest {
                         IntStream.rangeClosed(1, count).boxed().toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCancelFindsTheRecordThatAnOpenTransactionSchedulesAgain(boolean wasPending) throws Exception {
+        String schedule = "SELECT rowlock.schedule('moved', now() + '1 day', 'moved', 'k', 'v')";
+        if (wasPending) {
+            shop.run(schedule);
+        }
+        try (Connection connection = shop.owner().connect();
+                Statement first = connection.createStatement()) {
+            first.execute("BEGIN; SELECT rowlock.cancel('moved')");
+            FutureTask<List<String>> second = new FutureTask<>(() -> shop.query("SELECT rowlock.cancel('moved')"));
+            new Thread(second).start();
+            shop.await("SELECT count(*) FROM pg_locks WHERE NOT granted", "1");
+            first.execute(schedule + "; COMMIT");
+            assertThat(second.get()).containsExactly("t");
+
+            first.execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+            shop.run(schedule);
+            assertThatThrownBy(() -> first.execute("SELECT rowlock.cancel('moved')"))
+                    .hasMessageContaining("could not serialize");
+        }
+        assertThat(
+                        shop.query(
+                                "SELECT rowlock.cancel(id) FROM unnest(ARRAY['moved', 'moved', NULL, repeat('i', 9000)]) AS id"))
+                .containsExactly("t", "f", "f", "f");
+    }
+
+    @Test
+    void anIntakeKeepsThePartitionsOfAnyPartitioner() {
+        broker.createTopic("placed", 3);
+        broker.createTopic("placed.scheduled", 3);
+        shop.run("SELECT rowlock.open_intake('placed')");
+        send(IntStream.range(0, 30)
+                .mapToObj(i -> new ProducerRecord<>(
+                        "placed.scheduled",
+                        i % 3,
+                        new byte[] {(byte) i},
+                        new byte[0],
+                        record("any", "", "rowlock-due", "0").headers()))
+                .toList());
+
+        Wait.await("the records arrive")
+                .untilAsserted(() -> assertThat(
+                                Clients.readAll(broker::bootstrapServers, Clients.partitions("placed", 3), Map.of()))
+                        .hasSize(30)
+                        .allMatch(each -> each.partition() == each.key()[0] % 3));
+    }
+
+    @Test
+    void anIntakeRetriesADuplicateOnceItsIdIsFree() {
+        broker.createTopic("twice", 1);
+        broker.createTopic("twice.scheduled", 1);
+        shop.run("SELECT rowlock.open_intake('twice')");
+        send(List.of(
+                record("twice.scheduled", "first", "rowlock-due", "9999-01-01T00:00:00Z", "rowlock-schedule-id", "a"),
+                record("twice.scheduled", "second", "rowlock-due", "0", "rowlock-schedule-id", "a", "trace", "1")));
+        String parked = " FROM rowlock.v_sink_parked WHERE target = 'twice'";
+        shop.await("SELECT reason" + parked, "DUPLICATE_ID");
+
+        shop.own("SELECT rowlock.cancel('twice.scheduled/a')", "SELECT rowlock.retry_sink_parked(id)" + parked);
+
+        shop.await("SELECT reason" + parked);
+        assertThat(delivered("twice"))
+                .map(each -> text(each.value())
+                        + text(each.headers().lastHeader("trace").value()))
+                .containsExactly("second1");
+    }
+
     @Test
     void anIntakeSchedulesCancelsAndParks() throws SQLException {
         broker.createTopic("mail", 1);
@@ -184,6 +254,7 @@ class ScheduleTest {
                 record(intake, "no header"),
                 record(intake, "bad time", "rowlock-due", "tomorrow"),
                 record(intake, "huge time", "rowlock-due", "999999999999999999"),
+                record(intake, "seconds", "rowlock-due", "1900000000"),
                 record(intake, "bad id", "rowlock-due", "0", "rowlock-schedule-id", "a\0")));
         shop.run("SELECT rowlock.open_intake('mail')", "SELECT rowlock.open_intake('mail')");
 
@@ -193,6 +264,7 @@ class ScheduleTest {
                 "no header: INVALID",
                 "bad time: INVALID",
                 "huge time: INVALID",
+                "seconds: INVALID",
                 "bad id: INVALID");
         assertThat(delivered("mail")).singleElement().satisfies(record -> {
             assertThat(text(record.value())).isEqualTo("now");
@@ -323,6 +395,16 @@ class ScheduleTest {
             count(*) FROM rowlock.v_scheduled;                                                 42501
             rowlock.outbox_poll(1, 1);                                                         42501
             rowlock.sink_report(1, 'p');                                                       42501
+            rowlock.retry_sink_parked(1); 42501
+            rowlock.outbox_poll_from(NULL, 1, 1); 42501
+            rowlock.sink_begin(1, 0, 0, NULL, '{}', '{}', '{}', '{}', '{}', '{}', '{}'); 42501
+            rowlock.sink_park(1, '{}', '{}'); 42501
+            rowlock.table_begin(1, '{}', '{}', '{}'); 42501
+            rowlock.table_end(1, NULL, true); 42501
+            rowlock.table_marks(1, '{}'); 42501
+            rowlock.table_set_marks(1, '{}', '{}', true); 42501
+            rowlock.table_confirm('rowlock.outbox', true); 42501
+            rowlock.table_continue('rowlock.outbox', '{}', '{}'); 42501
             """)
     void rejectsBadCalls(String call, String sqlState) {
         assertThatThrownBy(() -> shop.run("SELECT " + call)).hasMessageStartingWith(sqlState);

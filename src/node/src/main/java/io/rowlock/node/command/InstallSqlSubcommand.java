@@ -54,6 +54,8 @@ final class InstallSqlSubcommand implements Callable<Integer> {
         }
         String shown = DatabaseUrl.withoutSecrets(url);
         try (Connection connection = database.connect()) {
+            // An upgrade reads all waiting rows. After a socket timeout, it would go on with its locks.
+            connection.setNetworkTimeout(Runnable::run, 0);
             InstallScript.install(connection);
         } catch (SQLException e) {
             spec.commandLine().getErr().println("Cannot install the functions in " + shown + ": " + e.getMessage());

@@ -133,6 +133,13 @@ public final class NodeKeys {
             "The role that installed Rowlock's functions in that database.");
     static final NodeKey<String> SOURCE_PASSWORD =
             new NodeKey<>("rowlock.outbox.sources.<name>.password", "", TEXT, "That role's password.");
+    static final NodeKey<String> SOURCE_TABLE_OWNER = new NodeKey<>(
+            "rowlock.outbox.sources.<name>.table-owner",
+            "",
+            TEXT,
+            "A second role, with whose login the nodes write the tables that it has passed to rowlock.materialize_as_owner.");
+    static final NodeKey<String> SOURCE_TABLE_OWNER_PASSWORD =
+            new NodeKey<>("rowlock.outbox.sources.<name>.table-owner-password", "", TEXT, "That role's password.");
     static final NodeKey<Principal> SOURCE_PRINCIPAL = new NodeKey<>(
             "rowlock.outbox.sources.<name>.principal",
             "",
@@ -347,6 +354,8 @@ public final class NodeKeys {
             SOURCE_URL,
             SOURCE_USERNAME,
             SOURCE_PASSWORD,
+            SOURCE_TABLE_OWNER,
+            SOURCE_TABLE_OWNER_PASSWORD,
             SOURCE_PRINCIPAL,
             LEASE_TTL,
             FEATURE_UPGRADE,

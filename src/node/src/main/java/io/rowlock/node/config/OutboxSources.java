@@ -28,8 +28,18 @@ final class OutboxSources {
         String username = NodeKeys.SOURCE_USERNAME.of(segment).find(config).orElse(null);
         String password = NodeKeys.SOURCE_PASSWORD.of(segment).find(config).orElse(null);
         Principal principal = NodeKeys.SOURCE_PRINCIPAL.of(segment).find(config).orElse(null);
+        String owner = NodeKeys.SOURCE_TABLE_OWNER.of(segment).find(config).orElse(null);
+        String ownerPassword =
+                NodeKeys.SOURCE_TABLE_OWNER_PASSWORD.of(segment).find(config).orElse(null);
+        if (owner != null && url.matches(".*[?&](user|password)=.*")) {
+            throw new InvalidConfigException(
+                    key
+                            + ".url has credentials, which would replace those of table-owner: move them to username and password.");
+        }
         try {
-            return new SourceSettings(name, url, username, password, principal);
+            SourceSettings tableOwner =
+                    owner == null ? null : new SourceSettings(name, url, owner, ownerPassword, principal);
+            return new SourceSettings(name, url, username, password, principal, tableOwner);
         } catch (IllegalArgumentException e) {
             throw new InvalidConfigException("In " + ValueParser.visible(key) + ", " + e.getMessage() + ".");
         }

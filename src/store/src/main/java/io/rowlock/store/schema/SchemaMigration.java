@@ -91,7 +91,13 @@ public final class SchemaMigration {
                                 "position-rules-2",
                                 "schedule-1",
                                 "sink-1",
-                                "table-1")
+                                "table-1",
+                                "columns-1",
+                                "outbox-5",
+                                "schedule-2",
+                                "sink-2",
+                                "table-2",
+                                "table-3")
                         .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);

@@ -165,6 +165,9 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             if (!batch.hasValidCrc()) {
                 throw new IOException("the batch at offset " + batch.baseOffset() + " fails its CRC check");
             }
+            if (batch.baseOffset() > result.nextOffset() || batch.count() <= batch.lastOffsetDelta()) {
+                result.setCompacted(true);
+            }
             result.setNextOffset(batch.nextOffset()).setLastEpoch(batch.partitionLeaderEpoch());
             if (!batch.isControl() && !isAborted(batch, aborted)) {
                 System.arraycopy(bytes, at, bytes, kept, size);

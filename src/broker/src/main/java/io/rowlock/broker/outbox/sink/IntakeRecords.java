@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkRecord;
+import io.rowlock.protocol.record.Murmur2;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -14,6 +15,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the headers with which a producer schedules or cancels a record. */
 final class IntakeRecords implements RecordMapper {
@@ -27,6 +30,18 @@ final class IntakeRecords implements RecordMapper {
 
     private static final Instant DUE_MAX = Instant.parse("9999-12-31T23:59:59.999Z");
 
+    /** The years 2001 to 2286 in seconds. As milliseconds, such a time would be due at once. */
+    private static final Pattern SECONDS = Pattern.compile("[1-9][0-9]{9}");
+
+    private final int intakePartitions;
+    private final boolean keepsPartitions;
+
+    /** @param keepsPartitions whether a partition of the intake stands for the same one of the target */
+    IntakeRecords(int intakePartitions, boolean keepsPartitions) {
+        this.intakePartitions = intakePartitions;
+        this.keepsPartitions = keepsPartitions;
+    }
+
     @Override
     public long add(SinkRecord record, SinkChanges changes) {
         try {
@@ -38,7 +53,7 @@ final class IntakeRecords implements RecordMapper {
         return 0;
     }
 
-    private static SinkChanges.Command command(SinkRecord record) {
+    private SinkChanges.Command command(SinkRecord record) {
         Map<String, String> request = new HashMap<>();
         List<OutboxRow.Header> others = new ArrayList<>();
         for (OutboxRow.Header header : record.headers()) {
@@ -56,8 +71,16 @@ final class IntakeRecords implements RecordMapper {
         SinkRecord rest = new SinkRecord(
                 record.partition(), record.offset(), record.timestamp(), record.key(), record.value(), others);
         return due == null
-                ? new SinkChanges.Command(rest, request.get(CANCEL), null)
-                : new SinkChanges.Command(rest, request.get(ID), millis(due));
+                ? new SinkChanges.Command(rest, request.get(CANCEL), null, null)
+                : new SinkChanges.Command(rest, request.get(ID), millis(due), targetPartition(record));
+    }
+
+    /** A key that the Java client's partitioner has placed is partitioned on delivery, so that it follows added partitions. */
+    private @Nullable Integer targetPartition(SinkRecord record) {
+        byte[] key = record.key();
+        boolean isOtherPartitioner =
+                key != null && (Murmur2.hash(key) & Integer.MAX_VALUE) % intakePartitions != record.partition();
+        return keepsPartitions && isOtherPartitioner ? record.partition() : null;
     }
 
     private static String text(OutboxRow.Header header) {
@@ -74,6 +97,9 @@ final class IntakeRecords implements RecordMapper {
     private static long millis(String text) {
         String invalid = "The header " + DUE + " is '" + text
                 + "': send milliseconds since 1970, or a time such as 2030-01-31T12:00:00Z, up to the year 9999";
+        if (SECONDS.matcher(text).matches()) {
+            throw new IllegalArgumentException(invalid + ". This number looks like seconds");
+        }
         Instant due;
         try {
             due = text.chars().allMatch(c -> c >= '0' && c <= '9')

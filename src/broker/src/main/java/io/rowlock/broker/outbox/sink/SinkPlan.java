@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,16 +39,21 @@ final class SinkPlan {
 
     final SinkChanges changes;
 
+    /** The partitions that have had their turn. */
+    final List<Integer> served = new ArrayList<>();
+
     private final Map<Integer, Position> start;
     private final boolean isTable;
     private final Sink.Mode mode;
     private final List<Divergence> restores;
     private final int recordsMax;
+    private final long tombstoneMillis;
     private int records;
     private long memory;
 
     /** @throws IllegalStateException if the sink cannot read this topic now */
-    SinkPlan(Sink sink, TopicInfo topic, List<Divergence> restores, int recordsMax) {
+    SinkPlan(Sink sink, TopicInfo topic, List<Divergence> restores, int recordsMax, long tombstoneMillis) {
+        this.tombstoneMillis = tombstoneMillis;
         this.mode = sink.mode();
         this.restores = restores;
         this.recordsMax = recordsMax;
@@ -55,6 +61,7 @@ final class SinkPlan {
             throw new IllegalStateException("A link copies topic " + topic.name() + ": promote it first");
         }
         changes = new SinkChanges(topic.id());
+        topic.partitions().forEach(partition -> changes.behind().add(partition.index()));
         isTable = sink.mode() != Sink.Mode.INTAKE;
         if (topic.id().equals(sink.topicId())) {
             start = new TreeMap<>(sink.positions());
@@ -116,10 +123,18 @@ final class SinkPlan {
     }
 
     void add(int partition, SinkResult result, RecordMapper mapper) {
+        Position before = start.get(partition);
         if (isFull()) {
+            // The stored lag includes the partitions that wait for their turn.
+            Position waiting = before == null ? new Position(result.logStartOffset(), -1, -1) : before;
+            if (result.lastStableOffset() > waiting.endOffset()) {
+                changes.positions()
+                        .put(
+                                partition,
+                                new Position(waiting.nextOffset(), waiting.leaderEpoch(), result.lastStableOffset()));
+            }
             return;
         }
-        Position before = start.get(partition);
         if (before != null && before.nextOffset() < 0) {
             clear(partition, result.logStartOffset());
             before = null;
@@ -143,8 +158,25 @@ final class SinkPlan {
         }
         Position after = addBatches(
                 partition, Math.max(result.logStartOffset(), before == null ? 0 : before.nextOffset()), result, mapper);
-        if (before == null || after.nextOffset() != before.nextOffset()) {
+        if (before == null || after.nextOffset() != before.nextOffset() || after.endOffset() > before.endOffset()) {
             changes.positions().put(partition, after);
+        }
+        if (after.nextOffset() >= after.endOffset()) {
+            changes.behind().remove(partition);
+        }
+        if (result.compacted() && mode == Sink.Mode.LATEST) {
+            changes.compacted().put(partition, tombstoneMillis);
+        }
+        if (result.batches().length > 0) {
+            served.add(partition);
+        }
+    }
+
+    /** Adds a parked record, unless the write is full. */
+    void retry(long id, SinkRecord record, RecordMapper mapper) {
+        if (!isFull()) {
+            changes.retried().add(id);
+            memory += mapper.add(record, changes);
         }
     }
 

@@ -12,17 +12,18 @@ import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.security.acl.Access;
+import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
-import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Serves one sink, in turns: check the topic, read from the stored positions, and write records and positions together. Confined to the runner's thread. */
@@ -30,6 +31,9 @@ final class SinkSession {
     private static final System.Logger LOG = System.getLogger(SinkSession.class.getName());
 
     private static final int PROBLEM_CHARS_MAX = 1_000;
+
+    /** Each record that fails again costs two statements. */
+    private static final int RETRIES_MAX = 500;
 
     /** The result of a turn. */
     enum Turn {
@@ -53,7 +57,9 @@ final class SinkSession {
     /** Halved after a failed write, because a table with a slow trigger would time out at the same size forever. */
     private int recordsMax = SinkPlan.RECORDS_MAX;
 
+    private boolean mayHaveRetries;
     private volatile @Nullable String problem;
+    private volatile @Nullable String risk;
     private @Nullable String storedProblem;
 
     SinkSession(
@@ -76,6 +82,7 @@ final class SinkSession {
         sink = stored;
         storedProblem = stored.problem();
         awaitsReload = false;
+        mayHaveRetries = stored.hasDueRetries();
     }
 
     /** Any thread. */
@@ -84,6 +91,14 @@ final class SinkSession {
         String cause = problem;
         if (cause != null) {
             alerts.report(AlertKind.SINK_PROBLEM, sink.topic(), name + " waits: " + cause);
+        }
+        String targetProblem = sink.target().problem();
+        if (targetProblem != null && cause == null) {
+            alerts.report(AlertKind.SINK_PROBLEM, sink.topic(), name + " has lost its table. " + targetProblem + ".");
+        }
+        String knownRisk = risk;
+        if (knownRisk != null) {
+            alerts.report(AlertKind.RISKY_SETTING, sink.topic(), name + knownRisk);
         }
         if (sink.hasParked()) {
             alerts.report(
@@ -94,7 +109,7 @@ final class SinkSession {
     }
 
     boolean hasProblem() {
-        return problem != null;
+        return problem != null || sink.target().problem() != null;
     }
 
     /** Completes on the thread. Fails only if the sink's problem cannot be stored. */
@@ -168,31 +183,56 @@ final class SinkSession {
     }
 
     private SinkPlan newPlan(TopicInfo topic) {
+        CompactionConfig compaction = environment.settings().apply(topic).compaction();
         return new SinkPlan(
-                sink, topic, Divergence.restoresOf(environment.image().get(), topic.id()), recordsMax);
+                sink,
+                topic,
+                Divergence.restoresOf(environment.image().get(), topic.id()),
+                recordsMax,
+                compaction == null ? Long.MAX_VALUE : compaction.deleteRetentionMillis());
     }
 
     private CompletionStage<Turn> copy(TopicInfo topic) {
         return reader.read(topic, newPlan(topic).start())
-                .thenComposeAsync(results -> plan(topic, results), thread)
                 .thenComposeAsync(
-                        plan -> plan.changes.positions().isEmpty()
-                                ? CompletableFuture.completedFuture(Turn.IDLE)
-                                : write(plan),
-                        thread);
+                        results -> plan(
+                                topic,
+                                (plan, mapper) ->
+                                        results.forEach((partition, result) -> plan.add(partition, result, mapper))),
+                        thread)
+                .thenComposeAsync(this::write, thread)
+                .thenCompose(turn -> mayHaveRetries && !awaitsReload
+                        ? retry(topic).thenApply(retried -> retried == Turn.BEHIND ? retried : turn)
+                        : CompletableFuture.completedFuture(turn));
     }
 
-    private CompletionStage<SinkPlan> plan(TopicInfo topic, Map<Integer, SinkResult> results) {
+    private CompletionStage<Turn> retry(TopicInfo topic) {
+        mayHaveRetries = false;
+        return store.dueRetries(sink, Math.min(recordsMax, RETRIES_MAX))
+                .thenComposeAsync(
+                        due -> plan(
+                                topic, (plan, mapper) -> due.forEach((id, record) -> plan.retry(id, record, mapper))),
+                        thread)
+                .thenComposeAsync(this::write, thread);
+    }
+
+    /** @param records adds the records to a plan */
+    private CompletionStage<SinkPlan> plan(TopicInfo topic, BiConsumer<SinkPlan, RecordMapper> records) {
+        SinkPlan plan = newPlan(topic);
         if (sink.mode() == Sink.Mode.INTAKE) {
-            return CompletableFuture.completedFuture(plan(topic, results, new IntakeRecords()));
+            planIntake(topic, mapper -> records.accept(plan, mapper));
+            return CompletableFuture.completedFuture(plan);
         }
+        risk = sink.target().hasOldSql()
+                ? " depends on the order of its reads if a key is in several partitions: run rowlock install-sql in that database."
+                : null;
         TableRows rows = new TableRows(sink, environment.schemas(), access());
-        SinkPlan plan = plan(topic, results, rows);
+        records.accept(plan, rows);
         if (!rows.lacksSchema()) {
             return CompletableFuture.completedFuture(plan);
         }
-        // The producer may have registered its schema on another node a moment ago. Only a refresh shows that it is
-        // missing.
+        // The producer may have registered its schema on another node a moment ago.
+        // Only a refresh shows that it is missing.
         return environment
                 .schemas()
                 .refresh()
@@ -202,18 +242,32 @@ final class SinkSession {
                                 throw new IllegalStateException(
                                         "A record has an unknown schema, and the registry's database is unavailable");
                             }
-                            return plan(topic, results, new TableRows(sink, environment.schemas(), access()));
+                            SinkPlan second = newPlan(topic);
+                            records.accept(second, new TableRows(sink, environment.schemas(), access()));
+                            return second;
                         },
                         thread);
     }
 
-    private SinkPlan plan(TopicInfo topic, Map<Integer, SinkResult> results, RecordMapper mapper) {
-        SinkPlan plan = newPlan(topic);
-        results.forEach((partition, result) -> plan.add(partition, result, mapper));
-        return plan;
+    private void planIntake(TopicInfo intake, Consumer<RecordMapper> records) {
+        String name = sink.target().topic();
+        TopicInfo target = name == null ? null : environment.image().get().topic(name);
+        int partitions = target == null ? 1 : target.partitions().size();
+        boolean keepsPartitions =
+                partitions == intake.partitions().size() && !sink.target().hasOldSql();
+        records.accept(new IntakeRecords(intake.partitions().size(), keepsPartitions));
+        risk = keepsPartitions || partitions == 1
+                ? null
+                : " partitions all keys as the Java client does, which moves those of librdkafka: "
+                        + (sink.target().hasOldSql()
+                                ? "run rowlock install-sql in that database."
+                                : "give it as many partitions as its target.");
     }
 
     private CompletionStage<Turn> write(SinkPlan plan) {
+        if (plan.changes.positions().isEmpty() && plan.changes.retried().isEmpty()) {
+            return CompletableFuture.completedFuture(Turn.IDLE);
+        }
         long nextToken = environment.random().nextLong();
         return store.write(sink, nextToken, plan.changes)
                 .whenCompleteAsync(
@@ -227,10 +281,17 @@ final class SinkSession {
                                 awaitsReload = true;
                                 return Turn.IDLE;
                             }
-                            parkedRecords.add((long) parked.getAsInt()
-                                    + plan.changes.parked().size());
-                            reader.moveToEnd(plan.changes.positions().keySet());
+                            reader.moveToEnd(plan.served);
                             sink = sink.at(nextToken, plan.changes.topicId(), plan.end());
+                            int rejected =
+                                    parked.getAsInt() + plan.changes.parked().size();
+                            if (!plan.changes.retried().isEmpty()) {
+                                // If all have failed again, the others wait for the next load.
+                                mayHaveRetries =
+                                        rejected < plan.changes.retried().size();
+                                return mayHaveRetries ? Turn.BEHIND : Turn.IDLE;
+                            }
+                            parkedRecords.add(rejected);
                             return plan.isBehind() ? Turn.BEHIND : Turn.CAUGHT_UP;
                         },
                         thread);

@@ -55,7 +55,7 @@ final class TableRows implements RecordMapper {
             return 0;
         }
         try {
-            String key = sink.hasBinaryKeys() ? null : decode(record, true);
+            String key = sink.target().hasBinaryKeys() ? null : decode(record, true);
             String value = decode(record, false);
             changes.rows().add(new SinkChanges.Row(record, key, value));
             return (key == null ? 0L : key.length()) + (value == null ? 0 : value.length());

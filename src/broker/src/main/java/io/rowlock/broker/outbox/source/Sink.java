@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A topic that the nodes copy into a source, and how far they have come.
  *
- * @param hasBinaryKeys whether the table takes each key as it is, without decoding it
  * @param principal needs READ on the topic
  * @param token changes with each write
  * @param topicId the topic that the positions refer to, or null before the first write
@@ -19,13 +18,29 @@ public record Sink(
         long id,
         String topic,
         Mode mode,
-        boolean hasBinaryKeys,
+        Target target,
         Principal principal,
         long token,
         @Nullable UUID topicId,
         Map<Integer, Position> positions,
         @Nullable String problem,
-        boolean hasParked) {
+        boolean hasParked,
+        boolean hasDueRetries) {
+    /**
+     * What the database knows about a sink's table or target topic.
+     *
+     * @param topic where an intake delivers, or null
+     * @param hasBinaryKeys whether the table takes each key as it is, without decoding it
+     * @param writer the role whose login must write the table, or null for the source's
+     * @param problem why the table may not be the one that applications read, or null
+     * @param hasOldSql whether the database still has the functions of 1.0.0
+     */
+    public record Target(
+            @Nullable String topic,
+            boolean hasBinaryKeys,
+            @Nullable String writer,
+            @Nullable String problem,
+            boolean hasOldSql) {}
 
     /** What becomes of the records. */
     public enum Mode {
@@ -49,6 +64,16 @@ public record Sink(
     /** The same sink with other positions. */
     public Sink at(long newToken, UUID newTopicId, Map<Integer, Position> newPositions) {
         return new Sink(
-                id, topic, mode, hasBinaryKeys, principal, newToken, newTopicId, newPositions, problem, hasParked);
+                id,
+                topic,
+                mode,
+                target,
+                principal,
+                newToken,
+                newTopicId,
+                newPositions,
+                problem,
+                hasParked,
+                hasDueRetries);
     }
 }

@@ -3,7 +3,9 @@ package io.rowlock.broker.outbox.source;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param commands for an intake, in the order of each partition
  * @param cleared by partition index, the offset from which a table's rows are deleted first
  * @param rows for a table, in the order of each partition
+ * @param compacted the partitions from which compaction has removed unread records, each with the milliseconds for which it keeps a tombstone
+ * @param retried the ids of the parked records that this write stores, or parks again
+ * @param behind the partitions that have not been read to their end
  */
 public record SinkChanges(
         UUID topicId,
@@ -22,7 +27,10 @@ public record SinkChanges(
         List<Command> commands,
         Map<Integer, Long> cleared,
         List<Row> rows,
-        List<Parked> parked) {
+        List<Parked> parked,
+        Map<Integer, Long> compacted,
+        List<Long> retried,
+        Set<Integer> behind) {
 
     /**
      * What a record of an intake requests.
@@ -30,11 +38,13 @@ public record SinkChanges(
      * @param record without the headers that made the request
      * @param id null if the record cannot be cancelled
      * @param dueMillis null to cancel the record with this id
+     * @param targetPartition null to partition by key
      */
     public record Command(
             SinkRecord record,
             @Nullable String id,
-            @Nullable Long dueMillis) {}
+            @Nullable Long dueMillis,
+            @Nullable Integer targetPartition) {}
 
     /** A record for a table. The JSON of its key or value is null unless that has a schema. */
     public record Row(
@@ -43,15 +53,14 @@ public record SinkChanges(
             @Nullable String valueJson) {}
 
     /** A record that the sink cannot store, or the first of a range that it cannot read. */
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     public record Parked(
-            int partition, long offset, byte @Nullable [] key, byte @Nullable [] value, Reason reason, String message) {
+            int partition, long offset, @Nullable SinkRecord record, Reason reason, String message) {
         public static Parked of(SinkRecord record, Reason reason, String message) {
-            return new Parked(record.partition(), record.offset(), record.key(), record.value(), reason, message);
+            return new Parked(record.partition(), record.offset(), record, reason, message);
         }
 
         public static Parked at(int partition, long offset, Reason reason, String message) {
-            return new Parked(partition, offset, null, null, reason, message);
+            return new Parked(partition, offset, null, reason, message);
         }
     }
 
@@ -66,6 +75,15 @@ public record SinkChanges(
     }
 
     public SinkChanges(UUID topicId) {
-        this(topicId, new TreeMap<>(), new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
+        this(
+                topicId,
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new TreeSet<>());
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.outbox.source;
 
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 public interface SinkStore {
 
     CompletionStage<List<Sink>> load();
+
+    /** Returns up to {@code limit} parked records whose retry is due, by their ids. No two have the same partition and offset. */
+    CompletionStage<Map<Long, SinkRecord>> dueRetries(Sink sink, int limit);
 
     /**
      * Applies the changes, and replaces the sink's token.

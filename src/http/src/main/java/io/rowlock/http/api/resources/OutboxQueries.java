@@ -156,7 +156,9 @@ final class OutboxQueries {
     void cancel(Call call, String id) {
         call.requireAlterCluster();
         String topic = use(call, connection -> {
-            for (String found : findScheduled(call, connection, id, "topic")) {
+            // The deletion misses a record that another transaction has just scheduled again.
+            for (List<String> topics; !(topics = findScheduled(call, connection, id, "topic")).isEmpty(); ) {
+                String found = topics.get(0);
                 call.require(AclOperation.WRITE, found);
                 try (PreparedStatement statement = connection.prepareStatement(CANCEL)) {
                     statement.setQueryTimeout(TIMEOUT_SECONDS);

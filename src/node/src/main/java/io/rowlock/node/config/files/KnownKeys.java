@@ -30,8 +30,8 @@ final class KnownKeys {
     private static final String SOURCE_KEYS = lastSegments(NodeKeys.SOURCES);
     private static final Pattern SOURCE =
             Pattern.compile(Pattern.quote(NodeKeys.SOURCES) + "[^.]+\\.(" + SOURCE_KEYS + ")");
-    private static final Pattern SOURCE_VARIABLE =
-            Pattern.compile("ROWLOCK_OUTBOX_SOURCES_.+_(" + SOURCE_KEYS.toUpperCase(Locale.ROOT) + ")");
+    private static final Pattern SOURCE_VARIABLE = Pattern.compile(
+            "ROWLOCK_OUTBOX_SOURCES_.+_(" + SOURCE_KEYS.toUpperCase(Locale.ROOT).replace('-', '_') + ")");
     private static final Pattern NOT_IN_A_VARIABLE = Pattern.compile("[^A-Z0-9\u0001]");
 
     private static final Set<String> FIXED = NodeKeys.ALL.stream()

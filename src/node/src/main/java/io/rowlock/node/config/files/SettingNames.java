@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -120,11 +119,10 @@ final class SettingNames {
 
     /** An underscore in a variable means a dot, unless another configuration source has the key with a hyphen or an underscore. */
     private boolean setsAKnownKey(String variable) {
-        String prefix = variable.substring(0, variable.lastIndexOf('_'));
-        return StreamSupport.stream(config.getPropertyNames().spliterator(), false)
-                .filter(KnownKeys::isKnown)
-                .map(KnownKeys::toVariable)
-                .anyMatch(known -> known.substring(0, known.lastIndexOf('_')).equals(prefix));
+        return NodeKeys.inUse(config).stream()
+                .anyMatch(key ->
+                        KnownKeys.toVariable(key.name().replace("\"", "")).equals(variable)
+                                || KnownKeys.toVariable(key.name()).equals(variable));
     }
 
     private boolean isReferenced(String name) {

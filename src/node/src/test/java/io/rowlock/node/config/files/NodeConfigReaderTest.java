@@ -92,6 +92,19 @@ class NodeConfigReaderTest {
     }
 
     @Test
+    void variablesGiveASourceTheLoginOfATableOwner() {
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_URL", "jdbc:postgresql://db/shop");
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_TABLE_OWNER", "app");
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_TABLE_OWNER_PASSWORD", "secret");
+        assertThat(read().settings().outboxSources())
+                .map(SourceSettings::tableOwner)
+                .containsExactly(new SourceSettings("shop", "jdbc:postgresql://db/shop", "app", "secret", null));
+        assertThat(read().warnings()).isEmpty();
+        environment.put("ROWLOCK_OUTBOX_SOURCES_SHOP_URL", "jdbc:postgresql://db/shop?user=owner");
+        assertThatThrownBy(this::read).hasMessageContaining("has credentials");
+    }
+
+    @Test
     void aVariableCompletesAnOutboxSourceWithAHyphen() {
         environment.put("ROWLOCK_OUTBOX_SOURCES_MY_SHOP_PASSWORD", "secret");
         assertThat(read("rowlock.outbox.sources.my-shop.url", "jdbc:postgresql://db/shop")

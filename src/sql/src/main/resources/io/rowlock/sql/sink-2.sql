@@ -1,0 +1,137 @@
+-- Lets sinks retry parked records, and lets an intake keep a record's partition.
+
+CREATE OR REPLACE FUNCTION rowlock.retry_sink_parked(id bigint) RETURNS boolean
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    WITH due AS (UPDATE rowlock.sink_parked AS p SET retry_at = now() WHERE p.id = $1 AND p.record_millis IS NOT NULL RETURNING 1)
+    SELECT EXISTS (SELECT FROM due)
+$$;
+COMMENT ON FUNCTION rowlock.retry_sink_parked IS 'Makes a sink try a parked record again. False unless the row has a whole record';
+
+-- The remaining functions are the nodes'. Those with SECURITY DEFINER also serve the login of a table's owner, for that owner's sinks only.
+
+CREATE OR REPLACE FUNCTION rowlock.sink_check_writer(wanted_id bigint) RETURNS void
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF NOT pg_has_role(session_user, current_user, 'MEMBER')
+        AND NOT EXISTS (SELECT FROM rowlock.sink WHERE id = wanted_id AND as_owner AND role_name = session_user) THEN
+        RAISE EXCEPTION 'Role "%" does not write the table of sink %', session_user, wanted_id USING ERRCODE = 'insufficient_privilege';
+    END IF;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.sink_records(
+    partitions integer[], offsets bigint[], record_keys bytea[], record_values bytea[], headers text[], times bigint[],
+    key_json text[], value_json text[], reasons text[], messages text[])
+RETURNS rowlock.sink_record[] LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+    RETURN ARRAY(SELECT ROW(unnest(partitions), unnest(offsets), unnest(record_keys), unnest(record_values), unnest(headers), unnest(times),
+        unnest(key_json), unnest(value_json), unnest(reasons), unnest(messages), false)::rowlock.sink_record);
+END
+$$;
+
+-- The first step of each write. Returns null and changes nothing if the token differs, or if a record to retry has been discarded.
+-- The compacted partitions lack offsets in the range that was read. They keep a tombstone for tombstone_ms.
+CREATE OR REPLACE FUNCTION rowlock.sink_begin(
+    wanted_id bigint, expected_token bigint, next_token bigint, read_topic_id uuid,
+    partitions integer[], leader_epochs integer[], next_offsets bigint[], end_offsets bigint[],
+    retried bigint[], compacted_partitions integer[], tombstone_ms bigint[])
+RETURNS rowlock.sink LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' AS $$
+DECLARE
+    advanced rowlock.sink;
+BEGIN
+    PERFORM rowlock.sink_check_writer(wanted_id);
+    SELECT * INTO advanced FROM rowlock.sink WHERE id = wanted_id AND token = expected_token AND active FOR NO KEY UPDATE;
+    IF NOT FOUND OR cardinality(retried) > 0 AND cardinality(retried) > (
+        SELECT count(*) FROM (SELECT FROM rowlock.sink_parked WHERE id = ANY (retried) AND sink_id = wanted_id FOR UPDATE) AS p) THEN
+        RETURN NULL;
+    END IF;
+    FOR i IN 1 .. cardinality(compacted_partitions) LOOP
+        INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
+        SELECT sink_id, partition, next_offset, 'TOMBSTONES_EXPIRED',
+            'The table was behind for longer than delete.retention.ms, and compaction has removed records that it had not read. It may have '
+            'deleted keys: call rowlock.dematerialize, empty it, and call rowlock.materialize again'
+        FROM rowlock.sink_position
+        WHERE sink_id = wanted_id AND partition = compacted_partitions[i] AND next_offset > 0
+            AND 1000 * date_part('epoch', now() - current_at) > tombstone_ms[i]
+            AND NOT EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = wanted_id AND reason = 'TOMBSTONES_EXPIRED');
+    END LOOP;
+    IF advanced.topic_id <> read_topic_id THEN
+        DELETE FROM rowlock.sink_position WHERE sink_id = wanted_id AND partition <> ALL (partitions);
+    END IF;
+    UPDATE rowlock.sink SET token = next_token, topic_id = read_topic_id WHERE id = wanted_id;
+    INSERT INTO rowlock.sink_position AS p SELECT wanted_id, * FROM unnest(partitions, leader_epochs, next_offsets, end_offsets)
+    ON CONFLICT (sink_id, partition) DO UPDATE
+    SET leader_epoch = excluded.leader_epoch, next_offset = excluded.next_offset, end_offset = excluded.end_offset,
+        current_at = CASE WHEN p.next_offset <= 0 OR excluded.next_offset >= excluded.end_offset THEN now() ELSE p.current_at END;
+    RETURN advanced;
+END
+$$;
+
+-- The last step of each write. A retried row is deleted, unless its record is parked again. It then keeps its id and its age.
+CREATE OR REPLACE FUNCTION rowlock.sink_park(wanted_id bigint, parked rowlock.sink_record[], retried bigint[]) RETURNS void
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    earlier rowlock.sink_parked[];
+BEGIN
+    PERFORM rowlock.sink_check_writer(wanted_id);
+    IF cardinality(parked) + cardinality(retried) = 0 THEN
+        RETURN;
+    END IF;
+    WITH deleted AS (DELETE FROM rowlock.sink_parked AS p WHERE id = ANY (retried) AND sink_id = wanted_id RETURNING p)
+    SELECT array_agg(p) INTO earlier FROM deleted;
+    INSERT INTO rowlock.sink_parked (id, parked_at, sink_id, partition, record_offset, key, value, headers, record_millis, reason, message, retry_at)
+    SELECT coalesce(e.id, nextval('rowlock.outbox_id')), coalesce(e.parked_at, clock_timestamp()), wanted_id, r.p, r.o, r.k, r.v, r.h, r.t,
+        r.reason, r.message,
+        CASE WHEN r.is_transient THEN clock_timestamp() + least(greatest((now() - e.parked_at) / 4, interval '1 s'), interval '5 min') END
+    FROM unnest(parked) AS r LEFT JOIN unnest(earlier) AS e ON (e.partition, e.record_offset) = (r.p, r.o) AND r.t IS NOT NULL;
+END
+$$;
+
+-- Like sink_write_intake. A target partition is null to partition by key.
+CREATE OR REPLACE FUNCTION rowlock.sink_store_commands(
+    intake rowlock.sink, parked rowlock.sink_record[], retried bigint[],
+    commands rowlock.sink_record[], ids text[], due_millis bigint[], target_partitions integer[])
+RETURNS integer LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    r record;
+    names text[];
+    contents bytea[];
+    bytes bigint;
+    duplicates rowlock.sink_record[] := '{}';
+BEGIN
+    IF intake.id IS NULL THEN
+        RETURN NULL;
+    END IF;
+    FOR r IN
+        SELECT (command).*, own_id, millis, target, intake.topic || coalesce('/' || own_id, '@' || gen_random_uuid()) AS id
+        FROM (SELECT unnest(commands) AS command, unnest(ids) AS own_id, unnest(due_millis) AS millis, unnest(target_partitions) AS target) AS u
+    LOOP
+        IF r.millis IS NULL THEN
+            DELETE FROM rowlock.scheduled WHERE id = r.id COLLATE "C" AND topic = intake.target_topic;
+            CONTINUE;
+        END IF;
+        names := NULL;
+        contents := NULL;
+        bytes := coalesce(octet_length(r.k), 0) + coalesce(octet_length(r.v), 0);
+        IF r.h IS NOT NULL THEN
+            SELECT * INTO names, contents FROM rowlock.outbox_headers(r.h::jsonb);
+            bytes := bytes + (SELECT sum(2 + octet_length(n) + coalesce(octet_length(c), 0)) FROM unnest(names, contents) AS h (n, c));
+        END IF;
+        INSERT INTO rowlock.scheduled (id, due, size, partition, role_name, topic, key, value, header_keys, header_values)
+        VALUES (r.id, to_timestamp(r.millis / 1000) + r.millis % 1000 * interval '1 ms', bytes, r.target, intake.role_name, intake.target_topic,
+            r.k, r.v, names, contents)
+        ON CONFLICT ON CONSTRAINT scheduled_pkey DO NOTHING;
+        IF NOT FOUND THEN
+            duplicates := array_append(duplicates, ROW(r.p, r.o, r.k, r.v,
+                coalesce(r.h, '[]')::jsonb || jsonb_build_object('key', 'rowlock-due', 'value', r.millis::text)
+                    || jsonb_build_object('key', 'rowlock-schedule-id', 'value', r.own_id),
+                r.t, NULL, NULL, 'DUPLICATE_ID', format('A record with the id "%s" is already scheduled', r.id), false)::rowlock.sink_record);
+        END IF;
+    END LOOP;
+    PERFORM rowlock.sink_park(intake.id, parked || duplicates, retried);
+    RETURN cardinality(duplicates);
+END
+$$;
+
+REVOKE ALL ON FUNCTION rowlock.retry_sink_parked, rowlock.sink_check_writer, rowlock.sink_store_commands FROM PUBLIC;
+GRANT EXECUTE ON FUNCTION rowlock.sink_records, rowlock.sink_begin, rowlock.sink_park TO PUBLIC;

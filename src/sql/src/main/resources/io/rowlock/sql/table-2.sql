@@ -1,0 +1,291 @@
+-- Lets rowlock.materialize take partitioned tables and the copies that migrations make, and adds rowlock.materialize_as_owner.
+
+-- Whether no role with fewer rights than the writer can rename the schema. That takes its ownership, and CREATE on the database.
+CREATE OR REPLACE FUNCTION rowlock.table_schema_is_trusted(schema_id oid, writer oid) RETURNS boolean
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+BEGIN
+    RETURN (
+        SELECT pg_has_role(CASE n.nspowner WHEN 'pg_database_owner'::regrole THEN d.datdba ELSE n.nspowner END, writer, 'MEMBER')
+            OR NOT EXISTS (
+                SELECT FROM pg_roles AS login,
+                    (SELECT d.datdba UNION SELECT grantee FROM aclexplode(d.datacl) WHERE privilege_type = 'CREATE') AS creator (id)
+                WHERE login.rolcanlogin AND NOT pg_has_role(login.oid, writer, 'MEMBER')
+                    AND CASE creator.id WHEN 0 THEN true ELSE pg_has_role(login.oid, creator.id, 'MEMBER') END)
+        FROM pg_namespace AS n, pg_database AS d WHERE n.oid = schema_id AND d.datname = current_database());
+END
+$$;
+
+-- Checks the table's columns.
+CREATE OR REPLACE FUNCTION rowlock.table_key_type(target regclass, OUT key_type regtype)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    key_type := (SELECT atttypid FROM pg_attribute WHERE attrelid = target AND attname = 'key');
+    IF (key_type = ANY ('{text,varchar,bytea,int4,int8,uuid}'::regtype[])) IS NOT TRUE THEN
+        RAISE EXCEPTION 'Table % needs a column "key" of type text, varchar, bytea, integer, bigint or uuid', target USING ERRCODE = 'datatype_mismatch';
+    END IF;
+    IF (SELECT count(*) FROM pg_attribute WHERE attrelid = target AND (attname::text, atttypid::regtype) IN (
+        ('value', 'jsonb'::regtype), ('headers', 'jsonb'::regtype), ('record_partition', 'int4'::regtype), ('record_offset', 'int8'::regtype),
+        ('record_time', 'timestamptz'::regtype))) < 5
+    THEN
+        RAISE EXCEPTION 'Table % needs the columns value jsonb, headers jsonb, record_partition integer, record_offset bigint and record_time timestamptz',
+            target USING ERRCODE = 'datatype_mismatch';
+    END IF;
+END
+$$;
+
+-- Locks a table for a write with the rights of this schema's owner, and checks that the write runs no code of a role with fewer.
+-- The stronger lock keeps such code from being added after the check. It does not cover a renamed schema.
+CREATE OR REPLACE FUNCTION rowlock.table_lock(target regclass, role_name text, OUT qualified text, OUT key_type regtype)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET jit = off AS $$
+DECLARE
+    writer oid := (SELECT nspowner FROM pg_namespace WHERE nspname = 'rowlock');
+    t pg_class := (SELECT c FROM pg_class AS c WHERE c.oid = target);
+    trusted boolean := rowlock.table_is_trusted(target, writer);
+    obstacle text;
+BEGIN
+    qualified := target::text;
+    EXECUTE format('LOCK ONLY %s IN %s MODE', qualified, CASE WHEN trusted THEN 'ROW EXCLUSIVE' ELSE 'SHARE UPDATE EXCLUSIVE' END);
+    IF NOT EXISTS (SELECT FROM pg_class WHERE oid = target AND relowner = t.relowner) OR to_regclass(qualified) IS DISTINCT FROM target THEN
+        RAISE EXCEPTION 'Table % has just been changed', qualified USING ERRCODE = 'object_in_use';
+    END IF;
+    PERFORM rowlock.table_check_owner(target, role_name);
+    SELECT * INTO t FROM pg_class WHERE oid = target;
+    obstacle := CASE
+        WHEN NOT rowlock.table_schema_is_trusted(t.relnamespace, writer) THEN 'is in a schema of such a role'
+        WHEN trusted THEN NULL
+        WHEN t.relkind <> 'r' OR t.relispartition THEN 'is partitioned, or a partition'
+        WHEN EXISTS (SELECT FROM pg_trigger WHERE tgrelid = target) THEN 'has a trigger or a foreign key'
+        WHEN t.relrowsecurity OR EXISTS (SELECT FROM pg_rewrite WHERE ev_class = target) THEN 'has row security or a rule'
+        WHEN EXISTS (SELECT FROM pg_constraint WHERE conrelid = target AND contype = 'c') THEN 'has a check constraint'
+        WHEN EXISTS (SELECT FROM pg_attribute WHERE attrelid = target AND atthasdef AND attgenerated = '') THEN 'has a column default'
+        WHEN EXISTS (SELECT FROM pg_statistic_ext WHERE stxrelid = target) THEN 'has extended statistics'
+        WHEN EXISTS (
+            SELECT FROM (
+                SELECT 'pg_class'::regclass::oid, target::oid
+                UNION ALL SELECT 'pg_class'::regclass, indexrelid FROM pg_index WHERE indrelid = target
+                UNION ALL SELECT 'pg_attrdef'::regclass, oid FROM pg_attrdef WHERE adrelid = target) AS part (classid, objid)
+            JOIN pg_depend USING (classid, objid)
+            WHERE refclassid IN ('pg_proc'::regclass, 'pg_operator'::regclass, 'pg_type'::regclass, 'pg_opclass'::regclass))
+            THEN 'uses a function, operator or type that is not built in'
+    END;
+    IF obstacle IS NOT NULL THEN
+        RAISE EXCEPTION 'Table % can be changed by a role that lacks the rights of role %, and %. Call rowlock.materialize_as_owner, '
+            'or give the table, its schema and what it uses to role %, and revoke TRIGGER and REFERENCES from others',
+            qualified, writer::regrole, obstacle, writer::regrole USING ERRCODE = 'insufficient_privilege';
+    END IF;
+    key_type := rowlock.table_key_type(target);
+END
+$$;
+
+-- The same for a write with the login of the table's owner, who has accepted the table's code.
+CREATE OR REPLACE FUNCTION rowlock.table_lock_as_owner(target regclass, OUT qualified text, OUT key_type regtype)
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    qualified := target::text;
+    EXECUTE format('LOCK ONLY %s IN ROW EXCLUSIVE MODE', qualified);
+    IF to_regclass(qualified) IS DISTINCT FROM target THEN
+        RAISE EXCEPTION 'Table % has just been changed', qualified USING ERRCODE = 'object_in_use';
+    END IF;
+    PERFORM rowlock.table_check_owner(target, session_user);
+    key_type := rowlock.table_key_type(target);
+END
+$$;
+
+-- Returns false if the table already has this sink.
+CREATE OR REPLACE FUNCTION rowlock.table_register(topic text, target regclass, mode text) RETURNS boolean
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    existing rowlock.sink;
+BEGIN
+    IF to_regclass('rowlock.cluster') IS NOT NULL THEN
+        RAISE EXCEPTION 'Database "%" belongs to a Rowlock cluster, where a locked table would delay offset commits', current_database()
+            USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Attach an application''s database, and call rowlock.materialize there.';
+    END IF;
+    PERFORM rowlock.check_topic_name(topic);
+    IF (mode IN ('latest', 'all')) IS NOT TRUE THEN
+        RAISE EXCEPTION 'Mode % is invalid: pass ''latest'' or ''all''', quote_nullable(left(mode, 100)) USING ERRCODE = 'invalid_parameter_value';
+    END IF;
+    PERFORM rowlock.table_check_owner(target, session_user);
+    INSERT INTO rowlock.sink (mode, topic, role_name, target_table, table_name)
+    VALUES (table_register.mode, table_register.topic, session_user, target, target::text)
+    ON CONFLICT (target_table) DO NOTHING;
+    IF FOUND THEN
+        -- At the limit, the oldest sink without a table makes room.
+        DELETE FROM rowlock.sink WHERE (SELECT count(*) FROM rowlock.sink WHERE active) > 100 AND id = (
+            SELECT min(id) FROM rowlock.sink WHERE table_name IS NOT NULL AND NOT EXISTS (SELECT FROM pg_class WHERE oid = target_table));
+        PERFORM rowlock.check_sink_count();
+        RETURN true;
+    END IF;
+    SELECT * INTO existing FROM rowlock.sink WHERE target_table = target;
+    IF (existing.topic, existing.mode) <> (topic, mode) THEN
+        RAISE EXCEPTION 'Table % already holds topic "%" in mode "%"', target, existing.topic, existing.mode
+            USING ERRCODE = 'duplicate_object', HINT = 'Call rowlock.dematerialize, and empty the table.';
+    END IF;
+    RETURN false;
+END
+$$;
+
+-- Accepts the table's current name. With as_owner, the nodes write it with the caller's login from now on.
+CREATE OR REPLACE FUNCTION rowlock.table_confirm(target regclass, as_owner boolean) RETURNS void
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    PERFORM rowlock.table_check_owner(target, session_user);
+    UPDATE rowlock.sink SET table_name = target::text, former_name = NULL
+    WHERE target_table = target AND (table_name <> target::text OR former_name IS NOT NULL);
+    -- A node may have read records with the rights of the previous role. The new token rejects that write.
+    UPDATE rowlock.sink AS s SET as_owner = true, role_name = session_user, token = (random() * 4e18)::bigint
+    WHERE s.target_table = target AND table_confirm.as_owner AND NOT (s.as_owner AND s.role_name = session_user);
+END
+$$;
+
+-- Replaces the table's new sink by the one whose table had this name before. Returns false if there is none.
+-- The original may have taken records after it was copied, so the sink goes back to the offsets at which the copy ends.
+CREATE OR REPLACE FUNCTION rowlock.table_continue(target regclass, partitions integer[], ends bigint[]) RETURNS boolean
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    added rowlock.sink;
+    kept bigint;
+BEGIN
+    PERFORM rowlock.table_check_owner(target, session_user);
+    SELECT * INTO added FROM rowlock.sink WHERE target_table = target;
+    SELECT s.id INTO kept FROM rowlock.sink AS s
+    WHERE s.id <> added.id AND target::text IN (s.table_name, s.former_name) AND (s.topic, s.mode) = (added.topic, added.mode)
+        AND rowlock.table_may_change(s.role_name)
+    ORDER BY s.id DESC LIMIT 1 FOR UPDATE;
+    IF NOT FOUND THEN
+        RETURN false;
+    END IF;
+    DELETE FROM rowlock.sink WHERE id = added.id;
+    UPDATE rowlock.sink SET target_table = target, table_name = target::text, former_name = NULL, file_node = NULL, problem = NULL,
+        role_name = added.role_name, as_owner = added.as_owner, token = (random() * 4e18)::bigint
+    WHERE id = kept;
+    UPDATE rowlock.sink_position SET next_offset = coalesce(ends[array_position(partitions, partition)], 0), leader_epoch = -1
+    WHERE sink_id = kept AND next_offset > coalesce(ends[array_position(partitions, partition)], 0);
+    PERFORM rowlock.table_rewind(kept, partition, next_offset) FROM rowlock.sink_position WHERE sink_id = kept;
+    RETURN true;
+END
+$$;
+
+-- Whether the caller may change a sink of this role. The calling functions are SECURITY DEFINER, so current_user is the schema's owner.
+CREATE OR REPLACE FUNCTION rowlock.table_may_change(creator text) RETURNS boolean
+LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
+    SELECT EXISTS (SELECT FROM pg_roles WHERE rolname IN ($1, current_user) AND pg_has_role(session_user, oid, 'MEMBER'))
+$$;
+
+-- Forgets what a sink knows about the records that it will read again.
+CREATE OR REPLACE FUNCTION rowlock.table_rewind(wanted_id bigint, wanted_partition integer, first_offset bigint) RETURNS void
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    DELETE FROM rowlock.table_mark WHERE sink_id = $1 AND partition = $2 AND record_offset >= $3;
+    DELETE FROM rowlock.sink_parked WHERE sink_id = $1 AND partition = $2 AND record_offset >= $3 AND record_millis IS NOT NULL;
+$$;
+
+-- Removes the caller's sinks whose dropped tables had this name, and returns whether there was one. A renamed table gives the name up.
+CREATE OR REPLACE FUNCTION rowlock.table_release_name(released text, schemas name[]) RETURNS boolean
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    parts text[] := parse_ident(released);
+    names text[] := CASE cardinality(parts) WHEN 2 THEN ARRAY[format('%I.%I', parts[1], parts[2])]
+        ELSE ARRAY(SELECT format('%I.%I', unnest(schemas), parts[1])) END;
+BEGIN
+    UPDATE rowlock.sink SET table_name = target_table::text, former_name = NULL
+    WHERE array_remove(ARRAY[table_name, former_name], target_table::text) && names AND rowlock.table_may_change(role_name)
+        AND EXISTS (SELECT FROM pg_class WHERE oid = target_table);
+    DELETE FROM rowlock.sink
+    WHERE ARRAY[table_name, former_name] && names AND rowlock.table_may_change(role_name) AND NOT EXISTS (SELECT FROM pg_class WHERE oid = target_table);
+    RETURN FOUND;
+END
+$$;
+
+-- Adds the index by which the nodes find a row, unless the table has it.
+CREATE OR REPLACE FUNCTION rowlock.table_add_index(target regclass, mode text) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    identity text := CASE mode WHEN 'all' THEN 'record_partition, record_offset' ELSE 'key' END;
+    -- Null without such an index.
+    is_unique boolean := (
+        SELECT bool_or(indisunique AND indimmediate) FROM pg_index AS i WHERE indrelid = target AND indisvalid AND indpred IS NULL
+            AND identity = array_to_string(ARRAY(SELECT pg_get_indexdef(i.indexrelid, n, true) FROM generate_series(1, i.indnkeyatts) AS n), ', '));
+BEGIN
+    IF is_unique IS NOT TRUE THEN
+        EXECUTE format('ALTER TABLE %s ADD %s (%s)', target,
+            CASE WHEN EXISTS (SELECT FROM pg_index WHERE indrelid = target AND indisprimary) THEN 'UNIQUE' ELSE 'PRIMARY KEY' END, identity);
+    END IF;
+EXCEPTION WHEN feature_not_supported THEN
+    -- A unique index must include the partition key. In the mode all, the positions alone prevent repeats.
+    IF mode <> 'all' THEN
+        RAISE EXCEPTION 'Table % cannot have a unique index on "key": partition it by that column, or use the mode ''all''', target
+            USING ERRCODE = 'feature_not_supported', DETAIL = SQLERRM;
+    ELSIF is_unique IS NULL THEN
+        EXECUTE format('CREATE INDEX ON %s (%s)', target, identity);
+    END IF;
+END
+$$;
+
+-- It creates and changes the table with the caller's rights.
+CREATE OR REPLACE FUNCTION rowlock.table_open(topic text, table_name text, mode text, schemas name[], as_owner boolean) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET client_min_messages = warning AS $$
+DECLARE
+    writer regrole := (SELECT nspowner FROM pg_namespace WHERE nspname = 'rowlock');
+    target regclass;
+    new_name text;
+    is_new boolean;
+    partitions integer[];
+    ends bigint[];
+    is_copy boolean;
+BEGIN
+    SELECT * INTO target, new_name FROM rowlock.table_resolve(table_name, schemas);
+    IF target IS NULL THEN
+        EXECUTE format('CREATE TABLE %s (key text, value jsonb)', new_name);
+        target := new_name::regclass;
+    END IF;
+    is_new := rowlock.table_register(topic, target, mode);
+    PERFORM rowlock.table_confirm(target, as_owner);
+    IF is_new THEN
+        EXECUTE format('ALTER TABLE %s ADD IF NOT EXISTS headers jsonb, ADD IF NOT EXISTS record_partition integer,'
+            ' ADD IF NOT EXISTS record_offset bigint, ADD IF NOT EXISTS record_time timestamptz', target);
+        IF as_owner THEN
+            PERFORM rowlock.table_lock_as_owner(target);
+        ELSE
+            PERFORM rowlock.table_lock(target, session_user);
+            EXECUTE format('GRANT SELECT, INSERT, UPDATE, DELETE ON %s TO %s', target, writer);
+            IF NOT has_schema_privilege(writer, (SELECT relnamespace FROM pg_class WHERE oid = target), 'USAGE') THEN
+                RAISE EXCEPTION 'Role %, with which the nodes write, cannot use the schema of table %: grant it USAGE', writer, target
+                    USING ERRCODE = 'insufficient_privilege';
+            END IF;
+        END IF;
+        EXECUTE format('SELECT array_agg(p), array_agg(e), bool_and(p + e IS NOT NULL)'
+            ' FROM (SELECT record_partition, max(record_offset) + 1 FROM %s GROUP BY 1) AS each (p, e)', target) INTO partitions, ends, is_copy;
+        IF (CASE WHEN is_copy THEN NOT rowlock.table_continue(target, partitions, ends) ELSE partitions IS NOT NULL END) THEN
+            RAISE EXCEPTION 'Table % has rows, so it would not equal topic "%"', target, topic USING ERRCODE = 'object_not_in_prerequisite_state',
+                HINT = 'Empty the table, or name a new one. A copy of a materialized table needs the name, the mode and all columns of the original.';
+        END IF;
+        PERFORM rowlock.table_add_index(target, mode);
+    END IF;
+    PERFORM rowlock.table_release_name(target::text, NULL);
+END
+$$;
+
+-- These have no SET clause, because they need the caller's search path.
+CREATE OR REPLACE FUNCTION rowlock.materialize(topic text, table_name text, mode text DEFAULT 'latest') RETURNS void
+LANGUAGE sql AS $$
+    SELECT rowlock.table_open($1, $2, $3, pg_catalog.current_schemas(false), false)
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.materialize_as_owner(topic text, table_name text, mode text DEFAULT 'latest') RETURNS void
+LANGUAGE sql AS $$
+    SELECT rowlock.table_open($1, $2, $3, pg_catalog.current_schemas(false), true)
+$$;
+COMMENT ON FUNCTION rowlock.materialize_as_owner IS 'Like materialize, for any table. The nodes write it with the login of the caller';
+
+CREATE OR REPLACE FUNCTION rowlock.dematerialize(table_name text) RETURNS boolean
+LANGUAGE sql AS $$
+    SELECT CASE WHEN rowlock.table_unregister(found_table) THEN true ELSE rowlock.table_release_name($1, pg_catalog.current_schemas(false)) END
+    FROM rowlock.table_resolve($1, pg_catalog.current_schemas(false))
+$$;
+
+-- Each of these runs with the caller's rights, or changes only a sink that the caller has registered or whose table it owns.
+GRANT EXECUTE ON FUNCTION
+    rowlock.materialize_as_owner, rowlock.table_open, rowlock.table_add_index, rowlock.table_schema_is_trusted, rowlock.table_key_type,
+    rowlock.table_lock_as_owner, rowlock.table_confirm, rowlock.table_continue, rowlock.table_release_name
+TO PUBLIC;
+REVOKE ALL ON FUNCTION rowlock.table_may_change, rowlock.table_rewind FROM PUBLIC;
