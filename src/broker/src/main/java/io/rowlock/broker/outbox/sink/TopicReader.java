@@ -17,13 +17,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +40,17 @@ final class TopicReader {
     /** An election makes a partition unreadable for a shorter time. */
     private static final Duration PROBLEM_DELAY = Duration.ofSeconds(15);
 
+    private record Read(SinkReadRequest request, CompletableFuture<SinkReadResponse> response) {}
+
     private final RelayEnvironment environment;
     private final Executor thread;
     private final GrowingTimeout timeout;
 
     /** The partition that has advanced last comes last, so that a busy one starves no other. */
     private final Set<Integer> order = new LinkedHashSet<>();
+
+    /** By leader. A later turn collects a late response, so that one slow leader does not delay all sinks. */
+    private final Map<Integer, Read> reads = new TreeMap<>();
 
     private @Nullable String error;
     private long errorSinceNanos;
@@ -71,26 +79,27 @@ final class TopicReader {
         int maxBytes = Math.min(REQUEST_BYTES_MAX, ALL_REQUESTS_BYTES_MAX / byLeader.size());
         Map<Integer, SinkResult> results = new HashMap<>();
         Map<Integer, String> errors = new TreeMap<>();
-        return Stages.forEach(
-                        byLeader.entrySet(),
-                        led -> send(
-                                        led.getKey(),
-                                        new SinkReadRequest()
-                                                .setTopicId(topic.id())
-                                                .setMaxBytes(maxBytes)
-                                                .setPartitions(led.getValue()))
-                                .handleAsync(
-                                        (response, failure) -> {
-                                            if (failure != null) {
-                                                errors.put(led.getValue().get(0).index(), OutageLogger.reason(failure));
-                                            } else {
-                                                collect(led.getValue(), response, results, errors);
-                                            }
-                                            return true;
-                                        },
-                                        thread))
+        reads.keySet().retainAll(byLeader.keySet());
+        reads.values().removeIf(read -> !read.request().topicId().equals(topic.id()));
+        List<CompletableFuture<?>> started = new ArrayList<>();
+        byLeader.forEach((leader, led) -> {
+            if (!reads.containsKey(leader)) {
+                SinkReadRequest request = new SinkReadRequest()
+                        .setTopicId(topic.id())
+                        .setMaxBytes(maxBytes)
+                        .setPartitions(led);
+                Read read = new Read(request, send(leader, request).toCompletableFuture());
+                reads.put(leader, read);
+                started.add(read.response());
+            }
+        });
+        return Stages.atMost(
+                        CompletableFuture.allOf(started.toArray(CompletableFuture<?>[]::new)),
+                        REQUEST_TIMEOUT,
+                        environment.scheduler())
                 .thenApplyAsync(
                         done -> {
+                            byLeader.forEach((leader, led) -> collect(leader, led, results, errors));
                             noteErrors(topic, errors);
                             Map<Integer, SinkResult> ordered = new LinkedHashMap<>();
                             order.forEach(index -> ordered.computeIfAbsent(index, results::get));
@@ -109,12 +118,28 @@ final class TopicReader {
                                 .send(leader, ApiKey.SINK_READ, request, SinkReadResponse.class, limit));
     }
 
-    private static void collect(
-            List<SinkPartition> wanted,
-            SinkReadResponse response,
-            Map<Integer, SinkResult> results,
-            Map<Integer, String> errors) {
+    /** @param current a late result counts only if its partition still has the same position */
+    private void collect(
+            int leader, List<SinkPartition> current, Map<Integer, SinkResult> results, Map<Integer, String> errors) {
+        Read read = Objects.requireNonNull(reads.get(leader));
+        if (!read.response().isDone()) {
+            errors.put(current.get(0).index(), "its leader has not responded yet");
+            return;
+        }
+        reads.remove(leader);
+        SinkReadResponse response;
+        try {
+            response = read.response().join();
+        } catch (CompletionException e) {
+            errors.put(current.get(0).index(), OutageLogger.reason(e));
+            return;
+        }
+        List<SinkPartition> wanted = read.request().partitions();
+        Set<SinkPartition> unchanged = new HashSet<>(current);
         for (int i = 0; i < wanted.size(); i++) {
+            if (!unchanged.contains(wanted.get(i))) {
+                continue;
+            }
             SinkResult result = response.results().get(i);
             if (result.errorCode() == ErrorCode.NONE.code()) {
                 results.put(wanted.get(i).index(), result);
