@@ -16,7 +16,7 @@ BEGIN
     RAISE EXCEPTION 'The upgrade must lock Rowlock''s tables, but other transactions use them: %', coalesce((
         SELECT string_agg(DISTINCT format('pid %s (%s)', pid, a.application_name), ', ') FROM pg_locks AS l JOIN pg_stat_activity AS a USING (pid)
         WHERE l.relation = ANY (relations) AND a.datname = current_database() AND pid <> pg_backend_pid()), 'see pg_prepared_xacts')
-        USING ERRCODE = 'lock_not_available', HINT = 'Run it again when they have ended. The installed functions keep working.';
+        USING ERRCODE = 'lock_not_available', HINT = 'Run it again when they have ended.';
 END
 $$;
 REVOKE ALL ON FUNCTION rowlock.install_lock FROM PUBLIC;
@@ -54,7 +54,8 @@ BEGIN
         RETURN;
     END IF;
     SET LOCAL search_path = pg_catalog, pg_temp;
-    PERFORM rowlock.install_lock('rowlock.v_sinks', 'rowlock.v_sink_parked', 'rowlock.sink', 'rowlock.scheduled', 'rowlock.outbox_batch', 'rowlock.outbox');
+    PERFORM rowlock.install_lock(
+        'rowlock.v_sinks', 'rowlock.v_sink_parked', 'rowlock.sink', 'rowlock.scheduled', 'rowlock.outbox_batch', 'rowlock.outbox');
 
     -- xact is the transaction that wrote the row. With it, the relay finds a row that commits behind its cursor.
     ALTER TABLE rowlock.outbox ADD xact xid8, ALTER xact SET DEFAULT pg_current_xact_id();
@@ -73,12 +74,15 @@ BEGIN
     ALTER TABLE rowlock.sink ADD table_name text, ADD former_name text, ADD file_node oid, ADD as_owner boolean NOT NULL DEFAULT false,
         ADD has_shared_keys boolean NOT NULL DEFAULT false, ADD has_reused_offsets boolean NOT NULL DEFAULT false;
     UPDATE rowlock.sink
-    SET table_name = CASE WHEN EXISTS (SELECT FROM pg_class WHERE oid = target_table) THEN target_table::text ELSE 'dropped.table_' || id END
+    SET table_name = CASE WHEN EXISTS (SELECT FROM pg_class WHERE oid = target_table) THEN target_table::text ELSE 'dropped.table_' || id END,
+        file_node = (SELECT pg_relation_filenode(oid) FROM pg_class WHERE oid = target_table AND reltuples <> 0)
     WHERE target_table IS NOT NULL;
     -- current_at is when the sink began to read the partition, or last reached its end.
     ALTER TABLE rowlock.sink_position ADD current_at timestamptz NOT NULL DEFAULT now();
-    -- Only a row with record_millis has a whole record, and can be retried.
-    ALTER TABLE rowlock.sink_parked ADD headers text, ADD record_millis bigint, ADD retry_at timestamptz;
+    -- Only a row with record_millis has a whole record, and can be retried. is_replaced means that a later record of its key is stored.
+    ALTER TABLE rowlock.sink_parked ADD headers text, ADD record_millis bigint, ADD retry_at timestamptz, ADD is_replaced boolean NOT NULL DEFAULT false;
+    CREATE INDEX sink_parked_offset ON rowlock.sink_parked (sink_id, partition, record_offset) WHERE record_millis IS NOT NULL;
+    CREATE INDEX sink_parked_key ON rowlock.sink_parked (sha256(key)) WHERE record_millis IS NOT NULL;
     CREATE INDEX sink_parked_retry ON rowlock.sink_parked (sink_id, retry_at);
 
     -- A record or a notice in a write: partition, offset, key, value, headers, timestamp, and the JSON of a key or value with a schema.
@@ -97,7 +101,20 @@ BEGIN
         PRIMARY KEY (key_hash, sink_id)
     );
     CREATE INDEX table_mark_age ON rowlock.table_mark (sink_id, marked_at);
+    PERFORM set_config('search_path', callers_path, true);
+END
+$$;
 
+-- The views have their own condition, because an older script replaces them.
+DO $$
+DECLARE
+    callers_path text := pg_catalog.current_setting('search_path');
+BEGIN
+    IF pg_catalog.strpos(pg_catalog.pg_get_viewdef('rowlock.v_sinks'::regclass), 'table_problem') > 0 THEN
+        RETURN;
+    END IF;
+    SET LOCAL search_path = pg_catalog, pg_temp;
+    PERFORM rowlock.install_lock('rowlock.v_sinks', 'rowlock.v_sink_parked');
     CREATE OR REPLACE VIEW rowlock.v_sinks AS
     SELECT s.topic, s.mode, coalesce(s.target_topic, (SELECT oid::regclass::text FROM pg_class WHERE oid = s.target_table), s.table_name) AS target,
         s.role_name,

@@ -2,8 +2,9 @@
 
 CREATE OR REPLACE FUNCTION rowlock.retry_sink_parked(id bigint) RETURNS boolean
 LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
-    WITH due AS (UPDATE rowlock.sink_parked AS p SET retry_at = now() WHERE p.id = $1 AND p.record_millis IS NOT NULL RETURNING 1)
-    SELECT EXISTS (SELECT FROM due)
+    WITH due AS (UPDATE rowlock.sink_parked AS p SET retry_at = now() WHERE p.id = $1 AND p.record_millis IS NOT NULL AND NOT p.is_replaced RETURNING 1),
+    replaced AS (DELETE FROM rowlock.sink_parked AS p WHERE p.id = $1 AND p.is_replaced RETURNING 1)
+    SELECT EXISTS (TABLE due UNION ALL TABLE replaced)
 $$;
 COMMENT ON FUNCTION rowlock.retry_sink_parked IS 'Makes a sink try a parked record again. False unless the row has a whole record';
 

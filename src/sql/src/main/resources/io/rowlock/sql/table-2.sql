@@ -87,6 +87,12 @@ BEGIN
         RAISE EXCEPTION 'Table % has just been changed', qualified USING ERRCODE = 'object_in_use';
     END IF;
     PERFORM rowlock.table_check_owner(target, session_user);
+    IF (SELECT pg_has_role(session_user, n.nspowner, 'MEMBER') AND NOT pg_has_role(c.relowner, n.nspowner, 'MEMBER')
+        FROM pg_class AS c, pg_namespace AS n WHERE c.oid = target AND n.nspname = 'rowlock')
+    THEN
+        RAISE EXCEPTION 'The code of table % would gain the rights of role "%": log in as the table''s owner', qualified, session_user
+            USING ERRCODE = 'insufficient_privilege';
+    END IF;
     key_type := rowlock.table_key_type(target);
 END
 $$;
@@ -125,16 +131,17 @@ BEGIN
 END
 $$;
 
--- Accepts the table's current name. With as_owner, the nodes write it with the caller's login from now on.
-CREATE OR REPLACE FUNCTION rowlock.table_confirm(target regclass, as_owner boolean) RETURNS void
+-- Accepts the table's current name. Sets the login with which the nodes write it, and returns whether that has changed.
+CREATE OR REPLACE FUNCTION rowlock.table_confirm(target regclass, as_owner boolean) RETURNS boolean
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 BEGIN
     PERFORM rowlock.table_check_owner(target, session_user);
     UPDATE rowlock.sink SET table_name = target::text, former_name = NULL
     WHERE target_table = target AND (table_name <> target::text OR former_name IS NOT NULL);
     -- A node may have read records with the rights of the previous role. The new token rejects that write.
-    UPDATE rowlock.sink AS s SET as_owner = true, role_name = session_user, token = (random() * 4e18)::bigint
-    WHERE s.target_table = target AND table_confirm.as_owner AND NOT (s.as_owner AND s.role_name = session_user);
+    UPDATE rowlock.sink AS s SET as_owner = table_confirm.as_owner, role_name = session_user, token = (random() * 4e18)::bigint
+    WHERE s.target_table = target AND (s.as_owner <> table_confirm.as_owner OR s.as_owner AND s.role_name <> session_user);
+    RETURN FOUND;
 END
 $$;
 
@@ -156,12 +163,11 @@ BEGIN
         RETURN false;
     END IF;
     DELETE FROM rowlock.sink WHERE id = added.id;
-    UPDATE rowlock.sink SET target_table = target, table_name = target::text, former_name = NULL, file_node = NULL, problem = NULL,
+    UPDATE rowlock.sink SET target_table = target, table_name = target::text, former_name = NULL, file_node = pg_relation_filenode(target), problem = NULL,
         role_name = added.role_name, as_owner = added.as_owner, token = (random() * 4e18)::bigint
     WHERE id = kept;
     UPDATE rowlock.sink_position SET next_offset = coalesce(ends[array_position(partitions, partition)], 0), leader_epoch = -1
     WHERE sink_id = kept AND next_offset > coalesce(ends[array_position(partitions, partition)], 0);
-    PERFORM rowlock.table_rewind(kept, partition, next_offset) FROM rowlock.sink_position WHERE sink_id = kept;
     RETURN true;
 END
 $$;
@@ -170,13 +176,6 @@ $$;
 CREATE OR REPLACE FUNCTION rowlock.table_may_change(creator text) RETURNS boolean
 LANGUAGE sql STABLE SET search_path = pg_catalog, pg_temp AS $$
     SELECT EXISTS (SELECT FROM pg_roles WHERE rolname IN ($1, current_user) AND pg_has_role(session_user, oid, 'MEMBER'))
-$$;
-
--- Forgets what a sink knows about the records that it will read again.
-CREATE OR REPLACE FUNCTION rowlock.table_rewind(wanted_id bigint, wanted_partition integer, first_offset bigint) RETURNS void
-LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
-    DELETE FROM rowlock.table_mark WHERE sink_id = $1 AND partition = $2 AND record_offset >= $3;
-    DELETE FROM rowlock.sink_parked WHERE sink_id = $1 AND partition = $2 AND record_offset >= $3 AND record_millis IS NOT NULL;
 $$;
 
 -- Removes the caller's sinks whose dropped tables had this name, and returns whether there was one. A renamed table gives the name up.
@@ -229,6 +228,7 @@ DECLARE
     target regclass;
     new_name text;
     is_new boolean;
+    has_new_login boolean;
     partitions integer[];
     ends bigint[];
     is_copy boolean;
@@ -239,8 +239,8 @@ BEGIN
         target := new_name::regclass;
     END IF;
     is_new := rowlock.table_register(topic, target, mode);
-    PERFORM rowlock.table_confirm(target, as_owner);
-    IF is_new THEN
+    has_new_login := rowlock.table_confirm(target, as_owner);
+    IF is_new OR has_new_login THEN
         EXECUTE format('ALTER TABLE %s ADD IF NOT EXISTS headers jsonb, ADD IF NOT EXISTS record_partition integer,'
             ' ADD IF NOT EXISTS record_offset bigint, ADD IF NOT EXISTS record_time timestamptz', target);
         IF as_owner THEN
@@ -253,6 +253,8 @@ BEGIN
                     USING ERRCODE = 'insufficient_privilege';
             END IF;
         END IF;
+    END IF;
+    IF is_new THEN
         EXECUTE format('SELECT array_agg(p), array_agg(e), bool_and(p + e IS NOT NULL)'
             ' FROM (SELECT record_partition, max(record_offset) + 1 FROM %s GROUP BY 1) AS each (p, e)', target) INTO partitions, ends, is_copy;
         IF (CASE WHEN is_copy THEN NOT rowlock.table_continue(target, partitions, ends) ELSE partitions IS NOT NULL END) THEN
@@ -288,4 +290,4 @@ GRANT EXECUTE ON FUNCTION
     rowlock.materialize_as_owner, rowlock.table_open, rowlock.table_add_index, rowlock.table_schema_is_trusted, rowlock.table_key_type,
     rowlock.table_lock_as_owner, rowlock.table_confirm, rowlock.table_continue, rowlock.table_release_name
 TO PUBLIC;
-REVOKE ALL ON FUNCTION rowlock.table_may_change, rowlock.table_rewind FROM PUBLIC;
+REVOKE ALL ON FUNCTION rowlock.table_may_change FROM PUBLIC;

@@ -12,7 +12,9 @@ BEGIN
         UPDATE rowlock.sink SET target_table = NULL WHERE id = s.id;
         RETURN;
     END IF;
-    UPDATE rowlock.sink SET former_name = table_name, table_name = target_table::text WHERE id = s.id AND table_name IS DISTINCT FROM target_table::text;
+    UPDATE rowlock.sink SET table_name = target_table::text,
+        former_name = CASE WHEN rowlock.table_problem(target_table, NULL, former_name) IS NULL THEN table_name ELSE former_name END
+    WHERE id = s.id AND table_name IS DISTINCT FROM target_table::text;
     IF s.file_node <> pg_relation_filenode(s.target_table) THEN
         INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
         SELECT s.id, -1, -1, 'TABLE_EMPTIED', 'TRUNCATE has removed the table''s rows: call rowlock.dematerialize, empty it, and call rowlock.materialize again'
@@ -44,7 +46,34 @@ BEGIN
             UPDATE rowlock.sink_position SET next_offset = -1, leader_epoch = -1 WHERE sink_id = wanted_id AND FOUND;
         END IF;
     END LOOP;
-    PERFORM rowlock.table_rewind(wanted_id, p, o) FROM unnest(cleared_partitions, cleared_offsets) AS cleared (p, o);
+    FOR i IN 1 .. cardinality(cleared_partitions) LOOP
+        DELETE FROM rowlock.table_mark WHERE sink_id = wanted_id AND partition = cleared_partitions[i] AND record_offset >= cleared_offsets[i];
+    END LOOP;
+END
+$$;
+
+-- Parks the failed records of a write, and updates the rows of earlier ones. A table can read a record again, after a truncation or in a copy.
+CREATE OR REPLACE FUNCTION rowlock.table_park(wanted_id bigint, records rowlock.sink_record[], failed rowlock.sink_record[], retried bigint[])
+RETURNS void LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off AS $$
+DECLARE
+    has_parked boolean := EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = wanted_id AND record_millis IS NOT NULL);
+    replaced bigint[];
+BEGIN
+    PERFORM rowlock.sink_check_writer(wanted_id);
+    IF has_parked THEN
+        retried := retried || ARRAY(
+            SELECT id FROM unnest(records || failed) AS r
+            JOIN rowlock.sink_parked ON sink_id = wanted_id AND partition = r.p AND record_offset = r.o AND record_millis = r.t);
+    END IF;
+    PERFORM rowlock.sink_park(wanted_id, failed, retried);
+    IF (has_parked OR cardinality(failed) > 0) AND EXISTS (SELECT FROM rowlock.sink WHERE id = wanted_id AND mode = 'latest') THEN
+        replaced := ARRAY(
+            SELECT id FROM (SELECT p, k, max(o) AS o FROM unnest(records) WHERE (p, o) NOT IN (SELECT p, o FROM unnest(failed) WHERE t IS NOT NULL) GROUP BY p, k) AS stored,
+                LATERAL (SELECT * FROM rowlock.sink_parked WHERE sha256(key) = sha256(stored.k) AND record_millis IS NOT NULL OFFSET 0) AS same_key
+            WHERE sink_id = wanted_id AND partition = stored.p AND record_offset < stored.o AND NOT is_replaced);
+        UPDATE rowlock.sink_parked SET is_replaced = true WHERE id = ANY (replaced);
+        DELETE FROM rowlock.sink_parked WHERE id = ANY (replaced) AND retry_at IS NOT NULL;
+    END IF;
 END
 $$;
 
@@ -124,8 +153,8 @@ BEGIN
             ARRAY(SELECT ROW($2, o, newest, now(), p, hash)::rowlock.table_mark FROM r WHERE (v IS NULL OR newest > t) AND hash IS NOT NULL),
             EXISTS (SELECT FROM compared GROUP BY hash HAVING count(*) > 1 OR bool_or(p <> stored_p)))$latest$,
         records, own_rows, insertion, CASE key_type WHEN 'bytea'::regtype THEN 'key' ELSE 'convert_to(key::text, ''UTF8'')' END,
-        -- A retried record must not replace a later one. After a restore, the stored row may have a higher offset and still be older.
-        CASE WHEN NOT is_retry THEN 'true' WHEN s.has_reused_offsets THEN '(t, o) > (stored_newest, stored_o)' ELSE 'o > stored_o' END);
+        -- table_park compares the bytes of keys, but two encodings can give one key. After a restore, a higher offset can be the older one.
+        CASE WHEN is_retry AND NOT s.has_reused_offsets THEN 'o > stored_o' ELSE 'true' END);
 END
 $$;
 
@@ -188,7 +217,7 @@ BEGIN
     IF cardinality(records) > 0 THEN
         rejected := rowlock.table_execute(advanced.id, rowlock.table_statement(advanced, qualified, own_rows, key_type, cardinality(retried) > 0), records);
     END IF;
-    PERFORM rowlock.sink_park(advanced.id, parked || rejected, retried);
+    PERFORM rowlock.table_park(advanced.id, records, parked || rejected, retried);
     -- The query may pass many dead rows, so it runs only if the table may be empty.
     has_rows := advanced.file_node = pg_relation_filenode(advanced.target_table) AND cardinality(cleared_partitions) = 0
         AND NOT EXISTS (SELECT FROM unnest(records) WHERE v IS NULL);
@@ -211,5 +240,5 @@ $$;
 REVOKE ALL ON FUNCTION rowlock.table_observe FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION
     rowlock.table_begin, rowlock.table_end, rowlock.table_marks, rowlock.table_set_marks, rowlock.table_statement, rowlock.table_execute,
-    rowlock.sink_store_rows
+    rowlock.table_park, rowlock.sink_store_rows
 TO PUBLIC;

@@ -401,6 +401,7 @@ class ScheduleTest {
             rowlock.sink_park(1, '{}', '{}'); 42501
             rowlock.table_begin(1, '{}', '{}', '{}'); 42501
             rowlock.table_end(1, NULL, true); 42501
+            rowlock.table_park(1, '{}', '{}', '{}'); 42501
             rowlock.table_marks(1, '{}'); 42501
             rowlock.table_set_marks(1, '{}', '{}', true); 42501
             rowlock.table_confirm('rowlock.outbox', true); 42501

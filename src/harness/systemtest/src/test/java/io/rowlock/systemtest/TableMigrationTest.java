@@ -42,6 +42,9 @@ class TableMigrationTest extends TableFixture {
         shop.await(
                 "SELECT target_table IS NULL OR former_name IS NOT NULL FROM rowlock.sink WHERE topic = '" + name + "'",
                 "t");
+        shop.own(
+                "ALTER TABLE IF EXISTS retired RENAME TO archived",
+                "SELECT rowlock.table_observe(s) FROM rowlock.sink AS s");
         shop.run("SELECT rowlock.dematerialize('" + name + "')");
         awaitProblem(name, problem);
         shop.own(materialize);
@@ -49,6 +52,25 @@ class TableMigrationTest extends TableFixture {
         awaitRows(name, rows.split(","));
         awaitProblem(name, "");
         awaitParked(name);
+    }
+
+    @Test
+    void aCopyKeepsDeletedKeysAndParkedRecords() {
+        createTopic("copied", 2);
+        send("copied", 0, 1, "a=1", "gone=1", "bad=no JSON");
+        send("copied", 1, 2, "gone", "b=1");
+        shop.own("SELECT rowlock.materialize('copied', 'copied')");
+        awaitRead("copied", 5);
+
+        shop.own(
+                "CREATE TABLE copy AS TABLE copied",
+                "DROP TABLE copied",
+                "ALTER TABLE copy RENAME TO copied",
+                "SELECT rowlock.materialize('copied', 'copied')");
+
+        awaitRead("copied", 5);
+        awaitRows("copied", "a=1", "b=1");
+        awaitParked("copied", "REJECTED");
     }
 
     @Test
@@ -133,6 +155,12 @@ class TableMigrationTest extends TableFixture {
         shop.run("SELECT rowlock.materialize_as_owner('owned', 'owned')");
 
         awaitProblem("owned", "%login of role shop_app%table-owner%");
+        OutboxDatabase.run(postgres.access(), "GRANT shop_app TO shop");
+        assertThatThrownBy(() -> shop.own("SELECT rowlock.materialize_as_owner('owned', 'owned')"))
+                .hasMessageContaining("would gain the rights");
+        shop.run("SELECT rowlock.materialize('owned', 'owned')");
+        send("owned", 0, 1, "a=1");
+        awaitRows("owned", "a=1");
     }
 
     @Test
@@ -144,11 +172,13 @@ class TableMigrationTest extends TableFixture {
         send("older", 0, 2, "bad=no JSON", "a=2");
         older.await("SELECT value FROM older", "2");
 
-        older.own(InstallScript.text());
+        older.own(InstallScript.text(), InstallScript.part("sink-1"), InstallScript.text());
         send("older", 1, 1, "a=1", "b=3");
 
         older.await("SELECT value FROM older ORDER BY key", "2", "3");
         assertThat(older.query("SELECT rowlock.retry_sink_parked(id) FROM rowlock.v_sink_parked"))
                 .containsExactly("f");
+        older.own("DROP TABLE older");
+        older.await("SELECT problem LIKE '%was dropped%' FROM rowlock.v_sinks", "t");
     }
 }

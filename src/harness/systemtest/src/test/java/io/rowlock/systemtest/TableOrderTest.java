@@ -89,6 +89,8 @@ class TableOrderTest extends TableFixture {
                 "SELECT rowlock.materialize('retried', 'retried')");
         send("retried", 0, 5_000, "kept=13", "updated=13", "deleted=13", "unknown=\0\0\0\0\7?");
         awaitRead("retried", 4);
+        // After a restore, offsets no longer show which record is the later one.
+        shop.own("UPDATE rowlock.sink SET has_reused_offsets = true WHERE topic = 'retried'");
         send("retried", 0, 1_000, "updated=1", "deleted");
         awaitRead("retried", 6);
         String parked = " FROM rowlock.v_sink_parked WHERE topic = 'retried'";

@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ final class SinkPlan {
     private static final int RECORD_BYTES_MAX = 8 << 20;
 
     private static final long DECOMPRESSED_BYTES_MAX = 64 << 20;
+    private static final long CONFIRMATION_MILLIS_MIN = 10_000;
 
     final SinkChanges changes;
 
@@ -170,6 +172,20 @@ final class SinkPlan {
         if (result.batches().length > 0) {
             served.add(partition);
         }
+    }
+
+    /** Writes the positions of idle partitions too. The database notes the time, from which it tells whether a tombstone can have expired. */
+    void confirmIdlePositions() {
+        start.forEach((partition, position) -> {
+            if (!changes.behind().contains(partition)) {
+                changes.positions().putIfAbsent(partition, position);
+            }
+        });
+    }
+
+    /** Whether that is due after this time. */
+    boolean needsConfirmation(Duration elapsed) {
+        return mode == Sink.Mode.LATEST && elapsed.toMillis() > Math.max(CONFIRMATION_MILLIS_MIN, tombstoneMillis / 8);
     }
 
     /** Adds a parked record, unless the write is full. */

@@ -17,6 +17,7 @@ import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,6 +59,7 @@ final class SinkSession {
     private int recordsMax = SinkPlan.RECORDS_MAX;
 
     private boolean mayHaveRetries;
+    private long confirmedNanos;
     private volatile @Nullable String problem;
     private volatile @Nullable String risk;
     private @Nullable String storedProblem;
@@ -74,6 +76,7 @@ final class SinkSession {
         this.store = store;
         this.environment = environment;
         this.thread = thread;
+        this.confirmedNanos = environment.clock().monotonicNanos();
         this.parkedRecords = parkedRecords;
         this.reader = new TopicReader(environment, thread);
     }
@@ -265,6 +268,11 @@ final class SinkSession {
     }
 
     private CompletionStage<Turn> write(SinkPlan plan) {
+        long now = environment.clock().monotonicNanos();
+        if (plan.changes.retried().isEmpty() && plan.needsConfirmation(Duration.ofNanos(now - confirmedNanos))) {
+            confirmedNanos = now;
+            plan.confirmIdlePositions();
+        }
         if (plan.changes.positions().isEmpty() && plan.changes.retried().isEmpty()) {
             return CompletableFuture.completedFuture(Turn.IDLE);
         }
@@ -292,6 +300,10 @@ final class SinkSession {
                                 return mayHaveRetries ? Turn.BEHIND : Turn.IDLE;
                             }
                             parkedRecords.add(rejected);
+                            if (parked.getAsInt() > RETRIES_MAX / 2) {
+                                // Rejections are slow, and these rows may be waiting for those of another sink.
+                                recordsMax = Math.min(recordsMax, RETRIES_MAX);
+                            }
                             return plan.isBehind() ? Turn.BEHIND : Turn.CAUGHT_UP;
                         },
                         thread);
