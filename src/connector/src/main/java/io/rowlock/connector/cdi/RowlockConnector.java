@@ -116,6 +116,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                         addsSmallRyeMetadata,
                         exactlyOnce);
         incoming.add(channel);
+        GuaranteeLog.incoming(settings, sql.feedsOutbox(settings.getChannel()));
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
                 ? channel.messages().invoke(SqlMethods::bind)
                 : channel.messages();
@@ -135,6 +136,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         ConnectorAttributesOutgoingConfiguration settings =
                 new ConnectorAttributesOutgoingConfiguration(resolved.config());
         new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
+        GuaranteeLog.outgoing(settings);
         if (settings.getOutbox()) {
             OutboxChannel outbox =
                     new OutboxChannel(sqlModes().outbox(settings), settings, resolved.attributes(), telemetry(), beans);
