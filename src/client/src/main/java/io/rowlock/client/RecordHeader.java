@@ -23,6 +23,11 @@ public final class RecordHeader {
         return name;
     }
 
+    /** The name, as Kafka's client calls it. */
+    public String key() {
+        return name;
+    }
+
     public byte @Nullable [] value() {
         return value;
     }

@@ -22,9 +22,15 @@ public record ConsumerRecord<K, V>(
         long timestamp,
         @Nullable K key,
         @Nullable V value,
-        List<RecordHeader> headers) {
-
-    public ConsumerRecord {
-        headers = List.copyOf(headers);
+        Headers headers) implements Headers.OfRecord {
+    public ConsumerRecord(
+            String topic,
+            int partition,
+            long offset,
+            long timestamp,
+            @Nullable K key,
+            @Nullable V value,
+            List<RecordHeader> headers) {
+        this(topic, partition, offset, timestamp, key, value, new Headers(headers));
     }
 }

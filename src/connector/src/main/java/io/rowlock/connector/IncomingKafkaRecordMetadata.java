@@ -4,15 +4,15 @@ import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.transaction.PartitionLeases.Lease;
+import io.rowlock.protocol.record.TimestampType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Metadata of an incoming message: the topic, partition, offset, key, timestamp and headers of its record. Immutable.
  */
-public final class IncomingKafkaRecordMetadata<K, T> {
+public final class IncomingKafkaRecordMetadata<K, T> implements Headers.OfMetadata {
 
     private final IncomingRecord source;
     private final String channel;
@@ -64,8 +64,14 @@ public final class IncomingKafkaRecordMetadata<K, T> {
         return Instant.ofEpochMilli(source.timestampMillis());
     }
 
-    public List<RecordHeader> getHeaders() {
-        return source.headers();
+    /** Returns whether the producer or the broker set the timestamp. */
+    public TimestampType getTimestampType() {
+        return source.timestampType();
+    }
+
+    @Override
+    public Headers getHeaders() {
+        return new Headers(source.headers());
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.rowlock.connector;
 
+import io.rowlock.client.TopicPartition;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.EmitterType;
+import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
 /**
@@ -40,4 +42,9 @@ public interface KafkaRequestReply<Q, A> extends EmitterType {
 
     /** Like {@link #requestMulti(Object)}, with messages. */
     Multi<Message<A>> requestMulti(Message<Q> request);
+
+    /** Starts the consumer of replies, and completes with its partitions. A request does that by itself. */
+    default Uni<Set<TopicPartition>> waitForAssignments() {
+        return Uni.createFrom().item(Set.of());
+    }
 }

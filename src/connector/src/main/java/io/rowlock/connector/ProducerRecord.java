@@ -29,4 +29,14 @@ public record ProducerRecord<K, V>(
     public ProducerRecord(String topic, @Nullable K key, @Nullable V value) {
         this(topic, null, null, key, value, List.of());
     }
+
+    /** Creates a record without a key. */
+    public ProducerRecord(String topic, @Nullable V value) {
+        this(topic, null, value);
+    }
+
+    /** Creates a record for a partition. */
+    public ProducerRecord(String topic, @Nullable Integer partition, @Nullable K key, @Nullable V value) {
+        this(topic, partition, null, key, value, List.of());
+    }
 }

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -55,7 +56,7 @@ public final class ReplyConsumer {
     private final int partition;
     private final RandomSource random = new SystemRandom();
     private final Map<String, MultiEmitter<? super IncomingRecord>> pending = new ConcurrentHashMap<>();
-    private final Uni<Void> listening;
+    private final Uni<Set<TopicPartition>> listening;
     private volatile boolean hasFailed;
     private volatile @Nullable Consumer consumer;
 
@@ -74,7 +75,7 @@ public final class ReplyConsumer {
     }
 
     /** Starts the consumer. Completes when its start offsets are fixed, so that no reply can be missed. */
-    private Uni<Void> listen() {
+    private Uni<Set<TopicPartition>> listen() {
         return new AuxiliaryTopics(client.admin())
                 .ensureExists(topic, requestTopic)
                 .chain(count -> count == AuxiliaryTopics.UNKNOWN
@@ -90,7 +91,12 @@ public final class ReplyConsumer {
                     consumer = reading;
                     reading.records().subscribe().with(this::onReply, this::onConsumerFailure);
                 })
-                .replaceWithVoid();
+                .map(Map::keySet);
+    }
+
+    /** Starts the consumer if necessary. */
+    Uni<Set<TopicPartition>> assignment() {
+        return listening;
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.rowlock.connector.reply;
 
+import io.opentelemetry.api.trace.Span;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
+import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.KafkaRequestReply;
 import io.rowlock.connector.OutgoingKafkaRecordMetadata;
 import io.rowlock.connector.serde.Decoder;
@@ -9,12 +11,14 @@ import io.rowlock.connector.serde.SerdeWorker;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.EmitterConfiguration;
+import io.smallrye.reactive.messaging.TracingMetadata;
 import io.smallrye.reactive.messaging.providers.extension.MutinyEmitterImpl;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
@@ -70,8 +74,13 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
 
     @Override
     public Multi<Message<A>> requestMulti(Message<Q> request) {
+        // The first request waits for the consumer, and is sent from another thread.
+        Message<Q> traced = request.getMetadata(TracingMetadata.class).isEmpty()
+                        && Span.current().getSpanContext().isValid()
+                ? request.addMetadata(TracingMetadata.withCurrent(io.opentelemetry.context.Context.current()))
+                : request;
         Multi<Message<A>> results = replies.sendRequest(
-                        headers -> sendMessage(withReplyHeaders(request, headers)), timeout)
+                        headers -> sendMessage(withReplyHeaders(traced, headers)), timeout)
                 .onItem()
                 .transformToUniAndConcatenate(
                         record -> worker.run(() -> Uni.createFrom().item(toReply(record))));
@@ -81,6 +90,11 @@ final class RequestReplyEmitter<Q, A> extends MutinyEmitterImpl<Q> implements Ka
         return context != null && context.isEventLoopContext()
                 ? results.emitOn(task -> context.runOnContext(any -> task.run()))
                 : results;
+    }
+
+    @Override
+    public Uni<Set<TopicPartition>> waitForAssignments() {
+        return replies.assignment();
     }
 
     @SuppressWarnings("unchecked")

@@ -22,9 +22,9 @@ class PublicApiTest {
 
     private static final String ROOT = "io.rowlock.connector";
 
-    /** Every package of Rowlock except the API packages of the connector and the client. */
+    /** Every package of Rowlock except the API packages of the connector and the client, and the enum that the client exposes. */
     private static final Pattern INTERNAL =
-            Pattern.compile("io\\.rowlock\\.(?!(connector|client|client\\.share)\\.[A-Z]).*");
+            Pattern.compile("io\\.rowlock\\.(?!(connector|client|client\\.share)\\.[A-Z]|.*\\.TimestampType$).*");
 
     private static final JavaClasses CONNECTOR = new ClassFileImporter()
             .importUrl(Record.class.getProtectionDomain().getCodeSource().getLocation());
@@ -44,6 +44,7 @@ class PublicApiTest {
                         "DeserializationFailureHandler",
                         "Deserializer",
                         "FailureHandler",
+                        "Headers",
                         "IncomingKafkaRecord",
                         "IncomingKafkaRecordBatchMetadata",
                         "IncomingKafkaRecordMetadata",

@@ -3,7 +3,13 @@ package io.rowlock.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
+import io.opentelemetry.context.Scope;
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.TopicPartition;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
 import io.smallrye.mutiny.Multi;
@@ -17,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -42,6 +49,10 @@ class RequestReplyTest {
 
         Uni<Price> ask(String item, int count) {
             return prices.request(new Question(item, count));
+        }
+
+        Uni<Set<TopicPartition>> assignment() {
+            return prices.waitForAssignments();
         }
 
         Uni<Message<Price>> askByMessage(String item) {
@@ -114,6 +125,8 @@ class RequestReplyTest {
         try (Application shop = Application.start(shop(broker, "shop"), Shop.class);
                 Application one = Application.start(customer(broker), Customer.class);
                 Application other = Application.start(customer(broker, "reply.partition", "2"), Customer.class)) {
+            assertThat(other.bean(Customer.class).assignment().await().atMost(Topics.PATIENCE))
+                    .containsExactly(new TopicPartition("questions-replies", 2));
             List<Uni<Price>> questions = new ArrayList<>();
             List<Price> expected = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
@@ -162,6 +175,20 @@ class RequestReplyTest {
                 assertThat(price.await().atMost(Topics.PATIENCE)).isEqualTo(new Price("tea", 100));
                 assertThat(shop.isAlive()).isTrue();
             }
+        }
+    }
+
+    @Test
+    void theFirstRequestContinuesTheCallersTrace(EmbeddedBroker broker) {
+        Span caller = Span.wrap(
+                SpanContext.create("a".repeat(32), "b".repeat(16), TraceFlags.getSampled(), TraceState.getDefault()));
+        try (Application shop = Application.start(shop(broker, "shop"), Shop.class);
+                Application customer =
+                        Application.start(customer(broker), Customer.class, PropagationContract.Telemetry.class);
+                Scope current = caller.makeCurrent()) {
+            customer.bean(Customer.class).ask("tea", 1).await().atMost(Topics.PATIENCE);
+            assertThat(Topics.header(new Topics(broker).read("questions", 1).get(0), "traceparent"))
+                    .contains("a".repeat(32));
         }
     }
 
