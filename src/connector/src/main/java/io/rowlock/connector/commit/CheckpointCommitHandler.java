@@ -8,6 +8,7 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.CheckpointStore;
 import io.rowlock.connector.CheckpointStore.Checkpoint;
 import io.rowlock.connector.CommitHandler;
+import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.commit.CheckpointedPartition.Snapshot;
 import io.rowlock.connector.serde.DefaultSerde;
 import io.rowlock.connector.support.Timers;
@@ -36,6 +37,7 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
 
     private final CheckpointStore store;
     private final Class<S> type;
+    private java.util.function.Consumer<Throwable> failChannel = failure -> {};
     private final Map<TopicPartition, CheckpointedPartition<S>> partitions = new ConcurrentHashMap<>();
     /** The most recent save. Guarded by this. */
     private CompletionStage<@Nullable Void> lastSave = CompletableFuture.completedStage(null);
@@ -43,6 +45,11 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
     public CheckpointCommitHandler(CheckpointStore store, Class<S> type) {
         this.store = store;
         this.type = type;
+    }
+
+    /** Sets the receiver of a checkpoint that cannot be decoded. Call it before the consumer starts. */
+    public void onUnreadable(java.util.function.Consumer<Throwable> receiver) {
+        failChannel = receiver;
     }
 
     /** Pauses the partitions until their state is loaded, because processing without it would give wrong results. */
@@ -56,7 +63,7 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
                         System.Logger.Level.WARNING,
                         "Failed to load the checkpoints of " + added + "; retrying",
                         failure))
-                .onFailure()
+                .onFailure(failure -> !(failure instanceof SerializationException))
                 .retry()
                 .withBackOff(INITIAL_BACKOFF, MAX_BACKOFF)
                 .withExecutor(Timers.SCHEDULER)
@@ -71,6 +78,8 @@ public final class CheckpointCommitHandler<S> implements CommitHandler {
                     }
                     consumer.resume(added);
                 })
+                .onFailure()
+                .invoke(failChannel)
                 .replaceWithVoid();
     }
 

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code checkpoint.state-store=file}: one file for each partition, in a directory that all group members
- * share. A file holds the offset (8 bytes), a byte that is 1 if there is a state, and the state.
+ * share. A file holds the offset (8 bytes), a byte that is 1 if there is a state, and the state. A partition that has only a file of SmallRye's connector
+ * keeps that file, so that it can pass between the connectors during a rolling update.
  */
 public final class FileCheckpointStore implements CheckpointStore {
 
@@ -41,15 +42,37 @@ public final class FileCheckpointStore implements CheckpointStore {
 
     private final Disk disk = new RealDisk();
     private final Path directory;
+    private final Path root;
+    private final String smallRyePrefix;
+    private final SmallRyeCheckpoints smallRye;
 
     /** @throws IllegalArgumentException without {@link #DIRECTORY} */
-    public FileCheckpointStore(String group, Map<String, String> attributes) {
+    public FileCheckpointStore(String group, Map<String, String> attributes, Class<?> stateType) {
         String parent = attributes.get(DIRECTORY);
         if (parent == null) {
             throw new IllegalArgumentException("checkpoint.state-store=file needs " + DIRECTORY);
         }
         // A group id may contain characters that a file name cannot.
         directory = Path.of(parent, URLEncoder.encode(group, UTF_8));
+        root = Path.of(parent);
+        smallRyePrefix = group + ":";
+        smallRye = new SmallRyeCheckpoints(stateType);
+    }
+
+    /** Returns the files of SmallRye's connector that are in use. It lists them, because not every file system accepts their names. */
+    private Map<TopicPartition, Path> movedFiles(Set<TopicPartition> partitions) throws IOException {
+        Map<TopicPartition, Path> moved = new HashMap<>();
+        Set<String> names = null;
+        for (TopicPartition each : partitions) {
+            if (!disk.exists(file(each)) && disk.exists(root)) {
+                names = names == null ? Set.copyOf(disk.list(root)) : names;
+                String name = smallRyePrefix + each.topic() + ":" + each.partition();
+                if (names.contains(name)) {
+                    moved.put(each, root.resolve(name));
+                }
+            }
+        }
+        return moved;
     }
 
     private Path file(TopicPartition partition) {
@@ -65,6 +88,9 @@ public final class FileCheckpointStore implements CheckpointStore {
                 if (disk.exists(file)) {
                     found.put(each, read(disk.readAll(file)));
                 }
+            }
+            for (Map.Entry<TopicPartition, Path> each : movedFiles(partitions).entrySet()) {
+                found.put(each.getKey(), smallRye.read(each.getValue(), disk.readAll(each.getValue())));
             }
             return found;
         });
@@ -84,8 +110,14 @@ public final class FileCheckpointStore implements CheckpointStore {
     public Uni<Void> save(Map<TopicPartition, Checkpoint> checkpoints) {
         return onWorker(() -> {
                     disk.createDirectories(directory);
+                    Map<TopicPartition, Path> moved = movedFiles(checkpoints.keySet());
                     for (Map.Entry<TopicPartition, Checkpoint> each : checkpoints.entrySet()) {
-                        disk.replace(file(each.getKey()), content(each.getValue()));
+                        Path kept = moved.get(each.getKey());
+                        if (kept == null) {
+                            disk.replace(file(each.getKey()), content(each.getValue()));
+                        } else {
+                            disk.replace(kept, smallRye.write(each.getValue()));
+                        }
                     }
                     return checkpoints;
                 })

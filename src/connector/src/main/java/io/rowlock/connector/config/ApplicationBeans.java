@@ -116,7 +116,7 @@ public class ApplicationBeans {
         }
         String name = attributes.getOrDefault("checkpoint.state-store", "file");
         CheckpointStore.Factory store = name.equals("file")
-                ? FileCheckpointStore::new
+                ? (id, all) -> new FileCheckpointStore(id, all, UserClasses.load(type))
                 : named(stores, name)
                         .orElseThrow(() -> new IllegalArgumentException("checkpoint.state-store must be file or the"
                                 + " @Identifier of a CheckpointStore.Factory, not " + name));

@@ -8,7 +8,9 @@ import io.rowlock.connector.support.HeaderText;
 import io.rowlock.ports.Clock;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -34,6 +36,7 @@ public final class DelayedRetryStrategy implements FailureStrategy {
     private final int attemptsMax;
     private final long timeoutMillis;
     private final Clock clock;
+    private volatile boolean countsAsSmallRye;
 
     DelayedRetryStrategy(
             ConnectorAttributesIncomingConfiguration config,
@@ -92,16 +95,42 @@ public final class DelayedRetryStrategy implements FailureStrategy {
         }
         List<RecordHeader> headers = FailedRecordWriter.failureHeaders(record, PREFIX, reason);
         if (count > 0) {
-            // The headers keep the record's original topic, partition and offset.
+            // The headers keep the record's original topic, partition and offset. SmallRye's connector repeats them,
+            // with the original ones last.
+            List<RecordHeader> lastFirst = new ArrayList<>(record.headers());
+            Collections.reverse(lastFirst);
             Stream.of("topic", "partition", "offset")
                     .map(PREFIX::concat)
-                    .forEach(name -> FailedRecordWriter.replaceHeader(headers, name, HeaderText.first(record, name)));
+                    .forEach(
+                            name -> FailedRecordWriter.replaceHeader(headers, name, HeaderText.first(lastFirst, name)));
         }
         FailedRecordWriter.replaceHeader(headers, COUNT, Long.toString(count + 1));
         FailedRecordWriter.replaceHeader(headers, FIRST_TIME, Long.toString(first));
         FailedRecordWriter.replaceHeader(
                 headers, ORIGINAL_TIME, Long.toString(longHeader(record, ORIGINAL_TIME, record.timestampMillis())));
+        if (countsAsSmallRye) {
+            FailedRecordWriter.replaceHeader(headers, COUNT, Long.toString(count));
+        }
         return records.write(record, topic, headers, metadata);
+    }
+
+    /** Writes later retries so that instances with SmallRye's connector count them correctly. */
+    public void countAsSmallRye() {
+        countsAsSmallRye = true;
+    }
+
+    /**
+     * Returns a record of a retry topic with the number of this retry. SmallRye's connector stores the number of earlier retries instead.
+     * Its records have that header after the timestamps.
+     */
+    public static IncomingRecord withCount(IncomingRecord record) {
+        List<String> names = record.headers().stream().map(RecordHeader::name).toList();
+        if (!names.contains(FIRST_TIME) || names.indexOf(COUNT) < names.indexOf(FIRST_TIME)) {
+            return record;
+        }
+        List<RecordHeader> headers = new ArrayList<>(record.headers());
+        FailedRecordWriter.replaceHeader(headers, COUNT, Long.toString(longHeader(record, COUNT, 0) + 1));
+        return record.with(record.value(), headers);
     }
 
     private static long longHeader(IncomingRecord record, String name, long otherwise) {

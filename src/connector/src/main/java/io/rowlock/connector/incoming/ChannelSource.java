@@ -7,6 +7,7 @@ import io.rowlock.connector.IncomingKafkaRecord;
 import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.commit.PartitionAckTracker;
+import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.serde.RecordDecoder;
@@ -135,7 +136,10 @@ final class ChannelSource {
     Multi<LazyMessage> delayedMessages(Duration age, boolean asBatches) {
         Multi<Batch> single = batches(1).onItem().transformToUniAndConcatenate(batch -> {
             Duration rest = committer.remainingDelay(batch.records().get(0).timestampMillis(), age);
-            Uni<Batch> now = Uni.createFrom().item(batch);
+            IncomingRecord counted =
+                    DelayedRetryStrategy.withCount(batch.records().get(0));
+            Uni<Batch> now = Uni.createFrom()
+                    .item(new Batch(List.of(counted), batch.partitions(), batch.leases(), batch.decoder()));
             return rest.isZero()
                     ? now
                     : now.onItem()

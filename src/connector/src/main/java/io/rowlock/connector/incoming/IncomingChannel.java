@@ -2,6 +2,7 @@ package io.rowlock.connector.incoming;
 
 import io.opentelemetry.api.OpenTelemetry;
 import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.GroupConfig;
 import io.rowlock.client.OffsetReset;
 import io.rowlock.client.RebalanceListener;
 import io.rowlock.client.RowlockClient;
@@ -9,6 +10,7 @@ import io.rowlock.client.Subscription;
 import io.rowlock.connector.CommitHandler;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.commit.ChannelCommitter;
+import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.CommitStrategy;
 import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.config.ApplicationBeans;
@@ -17,6 +19,7 @@ import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
+import io.rowlock.connector.fault.RetryGroups;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.serde.RecordDecoder;
@@ -34,10 +37,11 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,12 +73,17 @@ public final class IncomingChannel implements Inbound {
     private final ChannelSource.Shared shared;
     private final ChannelSource main;
     /** The consumers of the retry topics, by topic. */
-    private final Map<String, ChannelSource> retries = new LinkedHashMap<>();
+    private final Map<String, ChannelSource> retries = new ConcurrentHashMap<>();
+
+    private final RetryGroups retryGroups;
 
     private final ChannelHealth health;
     private final ChannelMetrics metrics;
     private final ScheduledFuture<?> periodicTask;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
+    /** Guarded by this. */
+    private boolean isClosing;
+
     /** The last unacknowledged record that was logged. Confined to the client's event loop. */
     private @Nullable DeliveredRecord lastWarned;
 
@@ -111,16 +120,10 @@ public final class IncomingChannel implements Inbound {
                 metrics,
                 this::fail);
         Subscription topics = TopicSelection.of(config, failures.outputTopics());
-        main = newSource(group, OffsetReset.of(config.getAutoOffsetReset()), topics, listener(group));
-        for (String topic : failures.retryTopics()) {
-            retries.put(
-                    topic,
-                    newSource(
-                            group + "-" + topic,
-                            OffsetReset.EARLIEST,
-                            Subscription.topics(List.of(topic)),
-                            RebalanceListener.NONE));
-        }
+        main = newSource(
+                ClientConfigMapper.consumer(config, group), CommitStrategy.of(config), topics, listener(group));
+        retryGroups = new RetryGroups(group, failures.retryTopics());
+        failures.retryTopics().forEach(topic -> addRetrySource(topic, false));
         // Kafka accepts 0, a scheduler does not.
         int interval = config.getAutoCommitIntervalMs() == 0 ? 1 : config.getAutoCommitIntervalMs();
         periodicTask = Timers.SCHEDULER.scheduleWithFixedDelay(
@@ -130,11 +133,34 @@ public final class IncomingChannel implements Inbound {
                 TimeUnit.MILLISECONDS);
     }
 
+    private synchronized void addRetrySource(String topic, boolean isMoved) {
+        if (isClosing) {
+            return;
+        }
+        ConsumerConfig settings = ClientConfigMapper.consumer(
+                        config, isMoved ? retryGroups.ofSmallRye() : retryGroups.own(topic))
+                .withAutoOffsetReset(OffsetReset.EARLIEST)
+                .withCommitsResets(true);
+        GroupConfig member = Objects.requireNonNull(settings.group());
+        if (isMoved && member.instanceId() != null) {
+            // The consumers of one group would fence each other.
+            settings = settings.withGroup(member.withInstanceId(member.instanceId() + "-" + topic));
+        }
+        // Without commits, each start would run all retained retries again.
+        CommitStrategy strategy =
+                CommitStrategy.of(config) == CommitStrategy.IGNORE ? CommitStrategy.LATEST : CommitStrategy.of(config);
+        retries.put(topic, newSource(settings, strategy, Subscription.topics(List.of(topic)), RebalanceListener.NONE));
+    }
+
     private ChannelSource newSource(
-            String group, OffsetReset reset, Subscription subscription, RebalanceListener applicationListener) {
+            ConsumerConfig consumer,
+            CommitStrategy configured,
+            Subscription subscription,
+            RebalanceListener applicationListener) {
+        String group = Objects.requireNonNull(consumer.group()).id();
         PositionHandler positions =
                 exactlyOnce == null ? null : new PositionHandler(exactlyOnce, group, client.eventLoop(), this::fail);
-        CommitStrategy strategy = positions == null ? CommitStrategy.of(config) : CommitStrategy.CUSTOM;
+        CommitStrategy strategy = positions == null ? configured : CommitStrategy.CUSTOM;
         CommitHandler handler = positions == null && strategy == CommitStrategy.CUSTOM
                 ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, group, attributes)
                 : positions;
@@ -145,10 +171,13 @@ public final class IncomingChannel implements Inbound {
         if (positions != null) {
             positions.attach(commits);
         }
+        if (handler instanceof CheckpointCommitHandler<?> checkpoints) {
+            checkpoints.onUnreadable(this::fail);
+        }
         RebalanceListener listener = new ChainedRebalanceListener(
                 commits,
                 handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
-        ConsumerConfig settings = ClientConfigMapper.consumer(config, group).withAutoOffsetReset(reset);
+        ConsumerConfig settings = consumer;
         if (positions != null) {
             // The client's commits have no tag, so the next owner would take them for an operator's reset.
             settings = settings.withCommitsResets(false);
@@ -208,15 +237,37 @@ public final class IncomingChannel implements Inbound {
         String model = TopicSelection.names(config).get(0);
         List<Multi<ChannelSource.LazyMessage>> all = new ArrayList<>();
         all.add(first);
-        retries.forEach((topic, source) -> all.add(topics.ensureExists(topic, model)
-                .onItem()
-                .transformToMulti(
-                        partitions -> source.delayedMessages(DelayedRetryStrategy.delay(topic), config.getBatch()))));
+        Uni<Boolean> hasGroups = retryGroups
+                .isMoved(client.admin())
+                .invoke(this::selectRetryGroups)
+                .onFailure()
+                .invoke(this::fail)
+                .memoize()
+                .indefinitely();
+        retries.keySet()
+                .forEach(topic -> all.add(hasGroups
+                        .chain(() -> topics.ensureExists(topic, model))
+                        .onItem()
+                        .transformToMulti(partitions -> Objects.requireNonNull(retries.get(topic))
+                                .delayedMessages(DelayedRetryStrategy.delay(topic), config.getBatch()))));
         return Multi.createBy()
                 .merging()
                 .withConcurrency(all.size())
                 .withRequests(1)
                 .streams(all);
+    }
+
+    /** The consumers that this replaces have not started. */
+    private void selectRetryGroups(boolean isMoved) {
+        if (isMoved && failures instanceof DelayedRetryStrategy strategy) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Channel {0} continues its retries in group {1}",
+                    name,
+                    retryGroups.ofSmallRye());
+            strategy.countAsSmallRye();
+            retryGroups.topics().forEach(topic -> addRetrySource(topic, true));
+        }
     }
 
     /** Stops the channel and closes its consumers, so that other group members take over the partitions. */
@@ -284,7 +335,8 @@ public final class IncomingChannel implements Inbound {
                 .transformToUni((done, failure) -> client.close());
     }
 
-    private Uni<Void> closeSources() {
+    private synchronized Uni<Void> closeSources() {
+        isClosing = true;
         return Uni.join()
                 .all(sources().stream()
                         .map(source -> source.close(revokeTimeout.plus(CLOSE_MARGIN)))

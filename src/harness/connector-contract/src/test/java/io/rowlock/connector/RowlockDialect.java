@@ -69,6 +69,7 @@ final class RowlockDialect implements Dialect {
                 from.getHeaders().stream()
                         .collect(toMap(
                                 RecordHeader::name,
-                                header -> header.value() == null ? "" : new String(header.value(), UTF_8))));
+                                header -> header.value() == null ? "" : new String(header.value(), UTF_8),
+                                (earlier, later) -> later)));
     }
 }
