@@ -92,6 +92,15 @@ public final class RegisteredSchemas implements RecordSchemas {
         }
 
         @Override
+        public String toKeyJson(ByteBuffer payload) throws InvalidPayloadException {
+            try {
+                return parser.parse(image, ids.get(0)).toKeyJson(payload);
+            } catch (UndecodableRecordException | RegistryException e) {
+                throw new InvalidPayloadException(String.valueOf(e.getMessage()), e);
+            }
+        }
+
+        @Override
         public String toJson(ByteBuffer payload) throws InvalidPayloadException {
             try {
                 return parser.parse(image, ids.get(0)).toJson(payload);

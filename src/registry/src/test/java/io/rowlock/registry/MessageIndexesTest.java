@@ -130,8 +130,8 @@ class MessageIndexesTest {
                 .getMessageType(0);
         assertThat(typeInText(text, indexOfPaid)).isEqualTo("Paid");
         assertThat(outer.getNestedType(indexOfPaid).getName()).isEqualTo("Paid");
-        assertThat(decode(id, indexOfPaid, 8, 5)).isEqualTo("{\"cents\":\"5\"}");
-        assertThat(decode(id, indexOfPaid + 1, 8, 5)).isEqualTo("{\"refund\":\"5\"}");
+        assertThat(decode(id, indexOfPaid, 8, 5)).isEqualTo("{\"@type\":\"Outer.Paid\",\"cents\":\"5\"}");
+        assertThat(decode(id, indexOfPaid + 1, 8, 5)).isEqualTo("{\"@type\":\"Outer.Refunded\",\"refund\":\"5\"}");
     }
 
     @Test

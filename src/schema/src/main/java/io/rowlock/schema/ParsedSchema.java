@@ -70,6 +70,14 @@ public interface ParsedSchema {
     String toJson(ByteBuffer payload);
 
     /**
+     * Decodes a key to the text that identifies its row in a table. Stored rows must still be found, so unlike
+     * {@link #toJson} it adds no defaults. It names only an Avro record that has the fields of an earlier branch.
+     *
+     * @throws UndecodableRecordException if the bytes are corrupt or exceed a limit
+     */
+    String toKeyJson(ByteBuffer payload);
+
+    /**
      * Checks that a key or value matches this schema. The buffer's position does not change.
      *
      * @param payload the bytes after the schema id
@@ -78,7 +86,7 @@ public interface ParsedSchema {
     void validate(ByteBuffer payload);
 
     /**
-     * Encodes JSON of the form that {@link #toJson} returns. A Protobuf record gets the file's first message type.
+     * Encodes JSON of the form that {@link #toJson} returns. A Protobuf record that names no type gets the file's first.
      *
      * @return the bytes after the schema id. For Protobuf, they begin with the message indexes
      * @throws UnencodableRecordException if the text is malformed, does not match the schema or exceeds a limit
@@ -90,7 +98,7 @@ public interface ParsedSchema {
     /**
      * Encodes JSON as {@link #fromJson(String)} does.
      *
-     * @param message the name of a Protobuf message type, with or without its package, or null for the first
+     * @param message the name of a Protobuf message type, with or without its package, or null for the default
      */
     byte[] fromJson(String json, @Nullable String message) throws UnencodableRecordException;
 }

@@ -64,7 +64,7 @@ class SchemaRecordsTest extends OnOneNode {
         user.fill("Value", "{\"city\": \"Graz\"}");
         user.confirm("Produce", "at offset 0.");
 
-        user.seesRow("JSON Schema \"p-1\" Protobuf {\"city\":\"Graz\"}");
+        user.seesRow("JSON Schema \"p-1\" Protobuf {\"@type\":\"Parcel\",\"city\":\"Graz\"}");
         user.open(node, "/topics/parcels/records?where=city:Graz");
         user.sees("mark", "Graz");
     }

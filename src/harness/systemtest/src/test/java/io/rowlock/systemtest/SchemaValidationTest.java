@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,26 @@ class SchemaValidationTest {
             allInTheHeader.headers().add("__value_schema_id", schema.frame(valid));
             assertRejected(producer, allInTheHeader, "its header has further bytes");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip"})
+    @LongTier
+    void aSmallHeapValidatesTheLargestRecords(String codec) {
+        String topic = Clients.topic(
+                node, "large", 1, Map.of("value.schema.validation", "payload", "max.message.bytes", "16000000"));
+        byte[] id =
+                schemas.register(topic + "-value", "JSON", SampleSchemas.JSON).frame();
+        byte[] json = ("{\"note\":\"" + "a".repeat(15_000_000) + "ł\"}").getBytes(UTF_8);
+        byte[] value = Arrays.copyOf(id, id.length + json.length);
+        System.arraycopy(json, 0, value, id.length, json.length);
+        try (Producer<byte[], byte[]> producer =
+                Clients.producer(node, Map.of("compression.type", codec, "max.request.size", 16_000_000))) {
+            Future<?> first = producer.send(new ProducerRecord<>(topic, value));
+            Clients.done(producer.send(new ProducerRecord<>(topic, value)));
+            Clients.done(first);
+        }
+        assertThat(count(topic)).isEqualTo(2);
     }
 
     @Test

@@ -132,7 +132,8 @@ class SchemaCommandTest extends OnOneNode {
                 .run("schema register bills - -r", "money.proto=shop/money v1.proto:1");
         with("{\"total\":{\"cents\":3}}").run("produce billed --subject bills --message Bill");
 
-        assertThat(with("").run("consume billed -e -d").out()).isEqualTo("{\"total\":{\"cents\":3}}\n");
+        assertThat(with("").run("consume billed -e -d").out())
+                .isEqualTo("{\"@type\":\"Bill\",\"total\":{\"cents\":3}}\n");
         assertThat(with("").run("schema show bills").err()).contains("--reference money.proto=shop/money v1.proto:1");
     }
 

@@ -24,7 +24,12 @@ public record FramedPayload(SchemaId id, @Nullable ByteBuffer inHeader, ByteBuff
      * @param header the value of the last header with {@link #headerName}. After the id, it has Protobuf's message indexes
      */
     public static @Nullable FramedPayload of(byte[] bytes, byte @Nullable [] header) {
-        ByteBuffer frame = ByteBuffer.wrap(header == null ? bytes : header);
+        return of(ByteBuffer.wrap(bytes), header);
+    }
+
+    /** As {@link #of(byte[], byte[])}. The result shares the buffer's memory. */
+    public static @Nullable FramedPayload of(ByteBuffer bytes, byte @Nullable [] header) {
+        ByteBuffer frame = header == null ? bytes.slice() : ByteBuffer.wrap(header);
         SchemaId id;
         if (frame.remaining() >= NUMERIC_BYTES && frame.get(0) == 0) {
             id = new SchemaId.Numeric(frame.position(1).getInt());
@@ -35,7 +40,7 @@ public record FramedPayload(SchemaId id, @Nullable ByteBuffer inHeader, ByteBuff
         }
         return header == null
                 ? new FramedPayload(id, null, frame.slice())
-                : new FramedPayload(id, frame.slice(), ByteBuffer.wrap(bytes));
+                : new FramedPayload(id, frame.slice(), bytes.slice());
     }
 
     /**

@@ -41,6 +41,11 @@ public interface RecordSchemas {
 
         /** Decodes the bytes after the schema id. It uses CPU time, so keep it off event loops. */
         String toJson(ByteBuffer payload) throws InvalidPayloadException;
+
+        /** Returns the JSON that identifies a key's row in a table. It stays the same when {@link #toJson} gains members. */
+        default String toKeyJson(ByteBuffer payload) throws InvalidPayloadException {
+            return toJson(payload);
+        }
     }
 
     /** Returns null if this node does not know the schema. Another node may have registered it a moment ago. */

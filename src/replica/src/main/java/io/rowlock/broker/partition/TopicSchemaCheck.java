@@ -146,8 +146,7 @@ public final class TopicSchemaCheck implements SchemaCheck {
                             + PART_BYTES_MAX,
                     false);
         }
-        FramedPayload framed =
-                FramedPayload.of(ByteBufUtil.getBytes(bytes), header(record, FramedPayload.headerName(isKey)));
+        FramedPayload framed = FramedPayload.of(bytes.nioBuffer(), header(record, FramedPayload.headerName(isKey)));
         if (framed == null) {
             return new Problem(part + " has no schema id: serialize it with a schema of " + subjects(isKey), false);
         }

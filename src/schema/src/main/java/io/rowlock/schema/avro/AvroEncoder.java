@@ -6,11 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.schema.common.Budget;
 import io.rowlock.schema.common.FieldPath;
+import io.rowlock.schema.common.JsonOutput;
 import io.rowlock.schema.common.Limits;
 import io.rowlock.schema.common.Mismatch;
 import io.rowlock.schema.common.Scalars;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +22,10 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the JSON of {@link AvroDecoder} to Avro's binary encoding. That JSON does not name the branch of a union, so the
+ * Converts the JSON of {@link AvroDecoder} to Avro's binary encoding. Unless that JSON names the branch of a union, the
  * encoder tries the branches. It also accepts Avro's own form of a union, such as <code>{"string": "a"}</code>.
  */
 final class AvroEncoder {
@@ -41,6 +44,11 @@ final class AvroEncoder {
     /** A default in a schema has its bytes as ISO 8859-1 text, also those of a decimal. */
     private boolean inDefault;
 
+    /** The JSON of a record, and whether it has members that name the branches of its values. */
+    private record Enclosing(JsonNode object, int depth, boolean namesBranches) {}
+
+    private @Nullable Enclosing enclosing;
+
     private AvroEncoder(Budget budget) {
         this.budget = budget;
     }
@@ -53,6 +61,24 @@ final class AvroEncoder {
         AvroEncoder encoder = new AvroEncoder(budget);
         encoder.value(schema, value, FieldPath.ROOT);
         return encoder.bytes.toByteArray();
+    }
+
+    /** Whether a string or a number is a value of this type. */
+    static boolean accepts(Schema schema, JsonNode scalar) {
+        if (schema.getType() == Schema.Type.FIXED
+                && schema.getFixedSize() > AvroDecoder.DECIMAL_BYTES_MAX
+                && scalar.isNumber()) {
+            // Padding each number to such a size would take too long.
+            return schema.getLogicalType() != null;
+        }
+        try {
+            new AvroEncoder(new Budget()).value(schema, scalar, FieldPath.ROOT);
+            return true;
+        } catch (Mismatch e) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException("Writing to memory cannot fail", e);
+        }
     }
 
     private void value(Schema schema, JsonNode value, FieldPath path) throws IOException {
@@ -137,14 +163,37 @@ final class AvroEncoder {
         if (!value.isObject()) {
             throw path.expected("an object", value);
         }
+        boolean namesBranches = false;
         for (Map.Entry<String, JsonNode> member : value.properties()) {
             budget.spend(1);
-            if (schema.getField(member.getKey()) == null) {
+            String name = member.getKey();
+            if (name.equals(JsonOutput.TYPE)) {
+                if (!hasName(schema, member.getValue().asText())) {
+                    throw path.field(name).expected(schema.getFullName(), member.getValue());
+                }
+            } else if (name.endsWith(JsonOutput.TYPE)) {
+                budget.spendOnLength(name.length());
+                String target = name.substring(0, name.length() - JsonOutput.TYPE.length());
+                if (value.at("/" + target).isMissingNode()) {
+                    throw path.field(name).mismatch("it names the branch of a value that is missing");
+                }
+                namesBranches = true;
+            } else if (schema.getField(name) == null) {
                 throw path.field(member.getKey())
                         .mismatch(schema.getName() + " has no such field. Use "
                                 + Limits.oneOf(schema.getFields().stream().map(Schema.Field::name)));
             }
         }
+        Enclosing outer = enclosing;
+        enclosing = new Enclosing(value, path.depth(), namesBranches);
+        try {
+            fields(schema, value, path);
+        } finally {
+            enclosing = outer;
+        }
+    }
+
+    private void fields(Schema schema, JsonNode value, FieldPath path) throws IOException {
         for (Schema.Field field : schema.getFields()) {
             JsonNode given = value.get(field.name());
             if (given != null) {
@@ -172,6 +221,68 @@ final class AvroEncoder {
 
     private void union(List<Schema> branches, JsonNode value, FieldPath path) throws IOException {
         budget.spend(branches.size() / 4);
+        JsonNode name = null;
+        JsonNode content = value;
+        if (enclosing != null && enclosing.namesBranches()) {
+            String member = path.below(enclosing.depth()) + JsonOutput.TYPE;
+            budget.spendOnLength(member.length());
+            name = enclosing.object().get(member);
+        } else if (enclosing == null && UnionBranches.hasChoice(branches) && isWrapper(value)) {
+            name = value.get(JsonOutput.TYPE);
+            content = value.path(AvroDecoder.VALUE);
+        }
+        if (name == null
+                && value.has(JsonOutput.TYPE)
+                && namesRecord(branches, value.path(JsonOutput.TYPE).asText())) {
+            name = value.get(JsonOutput.TYPE);
+        }
+        if (name == null) {
+            firstMatch(branches, value, path);
+            return;
+        }
+        int index = indexOf(branches, name.asText());
+        if (index < 0) {
+            throw path.expected(
+                    "the name of a branch, " + Limits.oneOf(branches.stream().map(Schema::getFullName)), name);
+        }
+        output.writeIndex(index);
+        value(branches.get(index), content, path);
+    }
+
+    private static boolean isWrapper(JsonNode value) {
+        return value.size() == 2 && value.has(JsonOutput.TYPE) && value.has(AvroDecoder.VALUE);
+    }
+
+    /** In a map, the member for the type is an ordinary entry. */
+    private static boolean namesRecord(List<Schema> branches, String name) {
+        int index = indexOf(branches, name);
+        return (index >= 0 && branches.get(index).getType() == Schema.Type.RECORD)
+                || branches.stream().noneMatch(branch -> branch.getType() == Schema.Type.MAP);
+    }
+
+    /** Returns -1 unless a branch has this full name, or only one has it as a short name or an alias. */
+    private static int indexOf(List<Schema> branches, String name) {
+        for (int i = 0; i < branches.size(); i++) {
+            if (branches.get(i).getFullName().equals(name)) {
+                return i;
+            }
+        }
+        int[] found = IntStream.range(0, branches.size())
+                .filter(index -> hasName(branches.get(index), name))
+                .toArray();
+        return found.length == 1 ? found[0] : -1;
+    }
+
+    private static boolean hasName(Schema type, String name) {
+        return type.getFullName().equals(name)
+                || type.getName().equals(name)
+                || switch (type.getType()) {
+                    case RECORD, ENUM, FIXED -> type.getAliases().contains(name);
+                    default -> false;
+                };
+    }
+
+    private void firstMatch(List<Schema> branches, JsonNode value, FieldPath path) throws IOException {
         List<Integer> candidates = IntStream.range(0, branches.size())
                 .filter(index -> branches.get(index).isNullable() == value.isNull())
                 .boxed()
@@ -205,7 +316,7 @@ final class AvroEncoder {
     }
 
     /** Orders the branches of a union, so that those which keep the value as it is written come first. */
-    private static int rank(Schema branch, JsonNode value) {
+    static int rank(Schema branch, JsonNode value) {
         return switch (branch.getType()) {
             case RECORD -> branch.getFields().size() == value.size() ? 0 : 2;
             case INT, LONG -> value.isFloatingPointNumber() ? 4 : 0;

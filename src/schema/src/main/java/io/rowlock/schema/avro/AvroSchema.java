@@ -1,6 +1,5 @@
 package io.rowlock.schema.avro;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.rowlock.schema.InvalidSchemaException;
@@ -8,6 +7,7 @@ import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.common.AbstractSchema;
 import io.rowlock.schema.common.Budget;
+import io.rowlock.schema.common.JsonOutput;
 import io.rowlock.schema.common.JsonText;
 import io.rowlock.schema.common.Limits;
 import java.io.IOException;
@@ -175,8 +175,8 @@ public final class AvroSchema extends AbstractSchema {
     }
 
     @Override
-    protected void decode(byte[] payload, JsonGenerator json) throws IOException {
-        AvroDecoder.decode(schema, payload, json);
+    protected void decode(byte[] payload, JsonOutput output) throws IOException {
+        AvroDecoder.decode(schema, payload, output);
     }
 
     @Override

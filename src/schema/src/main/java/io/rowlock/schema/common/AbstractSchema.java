@@ -1,8 +1,5 @@
 package io.rowlock.schema.common;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rowlock.schema.InvalidSchemaException;
 import io.rowlock.schema.ParsedSchema;
@@ -13,7 +10,6 @@ import io.rowlock.schema.UnencodableRecordException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -43,7 +39,7 @@ public abstract class AbstractSchema implements ParsedSchema {
     /** Returns the incompatibilities with a writer of the same format. */
     protected abstract Stream<String> compare(ParsedSchema writer, Budget budget);
 
-    protected abstract void decode(byte[] payload, JsonGenerator json) throws IOException;
+    protected abstract void decode(byte[] payload, JsonOutput output) throws IOException;
 
     /** A record to encode: its JSON as text and as a tree, and the Protobuf message type that the caller chose. */
     public record Input(
@@ -91,17 +87,34 @@ public abstract class AbstractSchema implements ParsedSchema {
 
     @Override
     public final String toJson(ByteBuffer payload) {
+        return print(payload, JsonOutput.Form.COMPLETE);
+    }
+
+    @Override
+    public final String toKeyJson(ByteBuffer payload) {
+        return print(payload, JsonOutput.Form.KEY);
+    }
+
+    private String print(ByteBuffer payload, JsonOutput.Form form) {
+        int reserved = RecordMemory.reserve(payload.remaining());
+        try {
+            return JsonOutput.write(type, form, payload.remaining(), output -> decode(copy(payload), output));
+        } finally {
+            RecordMemory.release(reserved);
+        }
+    }
+
+    private static byte[] copy(ByteBuffer payload) {
         byte[] bytes = new byte[payload.remaining()];
         payload.duplicate().get(bytes);
-        return JsonOutput.write(type, bytes.length, json -> decode(bytes, json));
+        return bytes;
     }
 
     @Override
     public final void validate(ByteBuffer payload) {
-        byte[] bytes = new byte[payload.remaining()];
-        payload.duplicate().get(bytes);
+        int reserved = RecordMemory.reserve(payload.remaining());
         try {
-            check(bytes, new Budget());
+            check(copy(payload), new Budget());
         } catch (Mismatch | InvalidSchemaException e) {
             throw new UndecodableRecordException(Limits.abbreviate(String.valueOf(e.getMessage())), e);
         } catch (Budget.Exhausted | StackOverflowError e) {
@@ -109,6 +122,8 @@ public abstract class AbstractSchema implements ParsedSchema {
                     "checking it takes more than %s steps or %s levels"
                             .formatted(Limits.CHECK_STEPS, Limits.CHECK_DEPTH),
                     e);
+        } finally {
+            RecordMemory.release(reserved);
         }
     }
 
@@ -118,17 +133,12 @@ public abstract class AbstractSchema implements ParsedSchema {
      * @throws Mismatch if it does not
      */
     protected void check(byte[] payload, Budget budget) {
-        JsonOutput.check(payload.length, json -> decode(payload, json));
+        JsonOutput.check(payload.length, output -> decode(payload, output));
     }
 
     /** @throws Mismatch unless the bytes are one JSON value in UTF-8 */
     protected static JsonNode readJson(byte[] payload) {
-        try {
-            return JsonInput.read(
-                    UTF_8.newDecoder().decode(ByteBuffer.wrap(payload)).toString());
-        } catch (CharacterCodingException e) {
-            throw FieldPath.ROOT.mismatch("the text is not UTF-8");
-        }
+        return JsonInput.read(payload);
     }
 
     @Override

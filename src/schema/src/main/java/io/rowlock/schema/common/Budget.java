@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 public final class Budget {
 
     /** Ends the check. */
-    static final class Exhausted extends RuntimeException {}
+    public static final class Exhausted extends RuntimeException {}
 
     private static final int LENGTH_PER_STEP = 128;
     private static final int DIGITS_PER_STEP = 40;

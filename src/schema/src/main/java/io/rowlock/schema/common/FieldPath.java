@@ -32,6 +32,13 @@ public final class FieldPath {
         return depth;
     }
 
+    /** Returns the steps below a depth, joined and escaped as in a JSON pointer: {@code lines/2}. */
+    public String below(int outerDepth) {
+        String step =
+                name == null ? Integer.toString(index) : name.replace("~", "~0").replace("/", "~1");
+        return parent == null || parent.depth <= outerDepth ? step : parent.below(outerDepth) + "/" + step;
+    }
+
     public Mismatch mismatch(String cause) {
         return new Mismatch(this, cause);
     }

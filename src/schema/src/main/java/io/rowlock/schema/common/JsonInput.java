@@ -1,5 +1,7 @@
 package io.rowlock.schema.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -10,9 +12,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 
 /** Reads the JSON text of a record within the limits. Numbers keep their digits, and a negative zero keeps its sign. */
 final class JsonInput {
@@ -26,6 +32,10 @@ final class JsonInput {
                     .build())
             .build();
 
+    private interface Source {
+        JsonParser open() throws IOException;
+    }
+
     private final JsonParser parser;
     private int values;
 
@@ -35,10 +45,28 @@ final class JsonInput {
 
     /** @throws Mismatch if the text is not one JSON value, or exceeds a limit */
     static JsonNode read(String text) {
-        if (text.length() > Limits.RECORD_LENGTH) {
-            throw FieldPath.ROOT.mismatch("the text is longer than " + Limits.RECORD_LENGTH + " characters");
+        return read(text.length(), "characters", () -> FACTORY.createParser(text));
+    }
+
+    /** @throws Mismatch if the bytes are not one JSON value in UTF-8, or exceed a limit */
+    static JsonNode read(byte[] utf8) {
+        // Jackson's own decoder would also accept UTF-16 and overlong sequences. A reader's buffer pays off for long
+        // texts.
+        return read(
+                utf8.length,
+                "bytes",
+                () -> utf8.length <= ChunkedText.CHUNK_LENGTH
+                        ? FACTORY.createParser(
+                                UTF_8.newDecoder().decode(ByteBuffer.wrap(utf8)).toString())
+                        : FACTORY.createParser(
+                                new InputStreamReader(new ByteArrayInputStream(utf8), UTF_8.newDecoder())));
+    }
+
+    private static JsonNode read(int length, String unit, Source source) {
+        if (length > Limits.RECORD_LENGTH) {
+            throw FieldPath.ROOT.mismatch("the text is longer than " + Limits.RECORD_LENGTH + " " + unit);
         }
-        try (JsonParser parser = FACTORY.createParser(text)) {
+        try (JsonParser parser = source.open()) {
             if (parser.nextToken() == null) {
                 throw FieldPath.ROOT.mismatch("the text is empty");
             }
@@ -49,8 +77,10 @@ final class JsonInput {
             return value;
         } catch (JsonProcessingException e) {
             throw FieldPath.ROOT.mismatch("the text cannot be read as JSON: " + JsonText.describe(e));
+        } catch (CharacterCodingException e) {
+            throw FieldPath.ROOT.mismatch("the text is not UTF-8");
         } catch (IOException e) {
-            throw new UncheckedIOException("Reading a string cannot fail", e);
+            throw new UncheckedIOException("Reading from memory cannot fail", e);
         }
     }
 
@@ -61,12 +91,21 @@ final class JsonInput {
         return switch (parser.currentToken()) {
             case START_OBJECT -> object(path);
             case START_ARRAY -> array(path);
-            case VALUE_STRING -> NODES.textNode(unicode(parser.getText(), path));
+            case VALUE_STRING -> NODES.textNode(unicode(string(), path));
             case VALUE_NUMBER_INT -> NODES.numberNode(parser.getBigIntegerValue());
             case VALUE_NUMBER_FLOAT -> fraction(path);
             case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
             default -> NODES.nullNode();
         };
+    }
+
+    private String string() throws IOException {
+        if (parser.getTextLength() <= ChunkedText.CHUNK_LENGTH) {
+            return parser.getText();
+        }
+        ChunkedText text = new ChunkedText();
+        parser.getText(text);
+        return text.toString();
     }
 
     private JsonNode object(FieldPath path) throws IOException {

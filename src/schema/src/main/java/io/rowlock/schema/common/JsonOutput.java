@@ -1,5 +1,7 @@
 package io.rowlock.schema.common;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -9,6 +11,8 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.UndecodableRecordException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Writer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +20,23 @@ import org.jspecify.annotations.Nullable;
  * Collects the JSON text of a record. Decoders write as they read, so the limits on this text's length and nesting also
  * bound their loops and their recursion.
  */
-final class JsonOutput extends Writer {
+public final class JsonOutput {
+
+    /** The member that names the type of an object. No field of Avro or Protobuf can have this name. */
+    public static final String TYPE = "@type";
+
+    /** What the text is for. */
+    public enum Form {
+        /** Has all that is needed to encode the record again. */
+        COMPLETE,
+        /** Identifies a row of a table, so it must not change between releases. */
+        KEY,
+        /** Only its errors matter. */
+        DISCARDED
+    }
 
     interface Decoder {
-        void decode(JsonGenerator json) throws IOException;
+        void decode(JsonOutput output) throws IOException;
     }
 
     private static final JsonFactory FACTORY = JsonFactory.builder()
@@ -29,33 +46,67 @@ final class JsonOutput extends Writer {
                     .build())
             .build();
 
-    private final StringBuilder text = new StringBuilder();
-    private final int maxLength;
+    private final Form form;
+    private final LimitedWriter writer;
+    private final JsonGenerator json;
 
-    private JsonOutput(int maxLength) {
-        this.maxLength = maxLength;
+    private JsonOutput(Form form, int payloadBytes, Writer target) throws IOException {
+        this.form = form;
+        this.writer = new LimitedWriter(payloadBytes, target);
+        this.json = FACTORY.createGenerator(writer);
     }
 
-    static String write(SchemaType type, int payloadBytes, Decoder decoder) {
-        JsonOutput output = new JsonOutput(Limits.decodedLength(payloadBytes));
-        try (JsonGenerator json = FACTORY.createGenerator(output)) {
-            decoder.decode(json);
+    public Form form() {
+        return form;
+    }
+
+    public JsonGenerator json() {
+        return json;
+    }
+
+    /** Raises the limit for a member that takes no bytes in the record, and whose name and value have this length. */
+    public void allowMember(int length) {
+        writer.allow(length + ",'':''".length());
+    }
+
+    public void writeType(String name) throws IOException {
+        allowMember(TYPE.length() + name.length());
+        json.writeStringField(TYPE, name);
+    }
+
+    /** Writes a string, and never holds a long one in memory. */
+    public void writeUtf8(InputStream bytes, int length) throws IOException {
+        if (length <= ChunkedText.CHUNK_LENGTH) {
+            json.writeString(new String(bytes.readNBytes(length), UTF_8));
+        } else {
+            json.writeString(new InputStreamReader(bytes, UTF_8), -1);
+        }
+    }
+
+    static String write(SchemaType type, Form form, int payloadBytes, Decoder decoder) {
+        ChunkedText text = new ChunkedText();
+        try {
+            JsonOutput output = new JsonOutput(form, payloadBytes, text);
+            try (output.json) {
+                decoder.decode(output);
+            }
         } catch (IOException e) {
             String cause = e instanceof JsonProcessingException json ? JsonText.describe(json) : e.getMessage();
             throw new UndecodableRecordException(
                     Limits.abbreviate("The record cannot be decoded as " + type + ": " + cause), e);
         }
-        return output.text.toString();
+        return text.toString();
     }
 
     /** Runs a decoder for its errors. The generator's position names the field that the decoder was reading. */
     static void check(int payloadBytes, Decoder decoder) {
         JsonStreamContext position = null;
-        try (JsonGenerator json = FACTORY.createGenerator(new JsonOutput(Limits.decodedLength(payloadBytes)))) {
-            try {
-                decoder.decode(json);
+        try {
+            JsonOutput output = new JsonOutput(Form.DISCARDED, payloadBytes, Writer.nullWriter());
+            try (output.json) {
+                decoder.decode(output);
             } finally {
-                position = json.getOutputContext();
+                position = output.json.getOutputContext();
             }
         } catch (IOException e) {
             String cause = e instanceof JsonProcessingException json
@@ -76,19 +127,4 @@ final class JsonOutput extends Writer {
         }
         return context.getCurrentName() == null ? outer : outer.field(context.getCurrentName());
     }
-
-    @Override
-    public void write(char[] characters, int offset, int length) throws IOException {
-        if (text.length() + length > maxLength) {
-            throw new IOException(
-                    "Its JSON text is longer than " + maxLength + " characters, the limit for a record of its size.");
-        }
-        text.append(characters, offset, length);
-    }
-
-    @Override
-    public void flush() {}
-
-    @Override
-    public void close() {}
 }

@@ -1,6 +1,7 @@
 package io.rowlock.schema.common;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -91,6 +92,19 @@ public final class JsonText {
         return location == null || location.getLineNr() < 1
                 ? message
                 : message + " (line " + location.getLineNr() + ", column " + location.getColumnNr() + ")";
+    }
+
+    /** Returns the text of {@link JsonNode#toString}, with less memory. */
+    public static ChunkedText print(JsonNode json) {
+        ChunkedText text = new ChunkedText();
+        try (JsonParser tokens = json.traverse();
+                JsonGenerator generator = MAPPER.createGenerator(text)) {
+            tokens.nextToken();
+            generator.copyCurrentStructure(tokens);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Writing to memory cannot fail", e);
+        }
+        return text;
     }
 
     /** Returns a copy with the members of all objects sorted by name. */

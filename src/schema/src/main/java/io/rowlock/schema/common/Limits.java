@@ -27,18 +27,25 @@ public final class Limits {
     public static final int MESSAGE_LENGTH = 1_000;
 
     /** Applies to a record's JSON text, and to the bytes that the text is encoded to. */
-    static final int RECORD_LENGTH = 16 << 20;
+    public static final int RECORD_LENGTH = 16 << 20;
 
     public static final int NUMBER_LENGTH = 1_000;
     /** Arithmetic on a number such as 1e999999999 would take hours. */
-    static final int EXPONENT = 1_000;
+    public static final int EXPONENT = 1_000;
 
     private static final int EXCERPT_LENGTH = 60;
     private static final int CHOICES_SHOWN = 12;
     private static final int DECODED_BASE_LENGTH = 4 << 10;
     private static final int DECODED_LENGTH_PER_BYTE = 100;
+    private static final int ADDED_BASE_LENGTH = 256 << 10;
+    private static final int ADDED_LENGTH_PER_BYTE = 2_000;
 
     private Limits() {}
+
+    /** The text that defaults and type names may add to {@link #decodedLength}. They take no bytes in the record. */
+    static long addedLength(int payloadBytes) {
+        return ADDED_BASE_LENGTH + (long) ADDED_LENGTH_PER_BYTE * payloadBytes;
+    }
 
     /** The longest JSON text of a record. Avro's nulls and empty records take no bytes, so a tiny record can claim millions. */
     static int decodedLength(int payloadBytes) {

@@ -8,6 +8,7 @@ import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.common.AbstractSchema;
 import io.rowlock.schema.common.Budget;
+import io.rowlock.schema.common.JsonOutput;
 import io.rowlock.schema.common.JsonText;
 import java.io.IOException;
 import java.lang.ref.SoftReference;
@@ -75,7 +76,8 @@ public final class JsonSchema extends AbstractSchema {
 
     /** Checks only that the record is JSON. Numbers keep their digits. */
     @Override
-    protected void decode(byte[] payload, JsonGenerator json) throws IOException {
+    protected void decode(byte[] payload, JsonOutput output) throws IOException {
+        JsonGenerator json = output.json();
         try (JsonParser parser = RECORDS.createParser(payload)) {
             do {
                 JsonToken token = parser.nextToken();

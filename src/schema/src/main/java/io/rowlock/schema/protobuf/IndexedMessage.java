@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,20 +44,26 @@ record IndexedMessage(Descriptor type, ByteString bytes) {
 
     /** Finds a type by its name, with or without the package. Null stands for the first type. */
     static Descriptor typeNamed(ProtoFile file, @Nullable String name) {
-        List<Descriptor> types = topLevelTypes(file.descriptor()).stream()
-                .flatMap(ProtoFile::withNested)
-                .filter(type -> !ProtoFile.isEntry(type))
-                .toList();
-        return types.stream()
+        return findType(file, name)
+                .orElseThrow(() -> FieldPath.ROOT.mismatch(
+                        types(file).findAny().isEmpty()
+                                ? "the schema has no message type"
+                                : "the schema has no message type " + name + ". Use "
+                                        + Limits.oneOf(types(file).map(Descriptor::getFullName))));
+    }
+
+    static Optional<Descriptor> findType(ProtoFile file, @Nullable String name) {
+        return types(file)
                 .filter(type -> name == null
                         || type.getFullName().equals(name)
                         || type.getFullName().equals(type.getFile().getPackage() + "." + name))
-                .findFirst()
-                .orElseThrow(() -> FieldPath.ROOT.mismatch(
-                        types.isEmpty()
-                                ? "the schema has no message type"
-                                : "the schema has no message type " + name + ". Use "
-                                        + Limits.oneOf(types.stream().map(Descriptor::getFullName))));
+                .findFirst();
+    }
+
+    private static Stream<Descriptor> types(ProtoFile file) {
+        return topLevelTypes(file.descriptor()).stream()
+                .flatMap(ProtoFile::withNested)
+                .filter(type -> !ProtoFile.isEntry(type));
     }
 
     /** Returns the indexes, followed by the message. */

@@ -6,18 +6,25 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.StructProto;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.WireFormat;
 import com.google.protobuf.WrappersProto;
+import io.rowlock.schema.common.JsonOutput;
 import io.rowlock.schema.common.Limits;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Converts Protobuf's binary encoding to JSON, one level at a time. A DynamicMessage would need time and memory for every
@@ -32,13 +39,18 @@ final class ProtobufDecoder {
 
     private static final int FIELD_BYTES = 256;
 
+    private final JsonOutput output;
     private final JsonGenerator json;
+
+    /** The numbers of each type's fields that have no presence. A serializer omits them if they are zero or empty. */
+    private final Map<Descriptor, List<Integer>> implicitFields = new HashMap<>();
 
     /** The memory of the current message and of those around it. */
     private long held;
 
-    ProtobufDecoder(JsonGenerator json) {
-        this.json = json;
+    ProtobufDecoder(JsonOutput output) {
+        this.output = output;
+        this.json = output.json();
     }
 
     /** Returns the memory that a message takes once it is split, and fails if the bytes are no sequence of fields. */
@@ -74,17 +86,62 @@ final class ProtobufDecoder {
         return fields;
     }
 
-    void message(Descriptor type, ByteString message) throws IOException {
+    /** Whether the type appears as a JSON value of its own, instead of an object with its fields. */
+    static boolean isPlainValue(Descriptor type) {
+        return type.equals(Timestamp.getDescriptor())
+                || type.getFile().equals(WrappersProto.getDescriptor())
+                || type.getFile().equals(StructProto.getDescriptor());
+    }
+
+    /** Writes a record's message, with the name of its type unless that is the file's first. */
+    void record(Descriptor type, ByteString message) throws IOException {
+        boolean first = type.getIndex() == 0 && type.getContainingType() == null;
+        if (first || isPlainValue(type) || output.form() != JsonOutput.Form.COMPLETE) {
+            message(type, message);
+        } else {
+            json.writeStartObject();
+            output.writeType(type.getFullName());
+            members(type, effectiveFields(type, message));
+            json.writeEndObject();
+        }
+    }
+
+    /** Concatenated messages can have several fields of one oneof. Only the last of them counts. */
+    private UnknownFieldSet effectiveFields(Descriptor type, ByteString message) throws IOException {
+        UnknownFieldSet fields = split(message);
+        if (output.form() != JsonOutput.Form.COMPLETE || type.getRealOneofs().isEmpty()) {
+            return fields;
+        }
+        Map<OneofDescriptor, Integer> last = new HashMap<>();
+        Set<Integer> replaced = new HashSet<>();
+        CodedInputStream input = message.newCodedInput();
+        for (int tag = input.readTag(); tag != 0; tag = input.readTag()) {
+            input.skipField(tag);
+            FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+            if (field != null && field.getContainingOneof() != null) {
+                last.put(field.getContainingOneof(), field.getNumber());
+                replaced.add(field.getNumber());
+            }
+        }
+        last.values().forEach(replaced::remove);
+        if (replaced.isEmpty()) {
+            return fields;
+        }
+        UnknownFieldSet.Builder effective = fields.toBuilder();
+        replaced.forEach(effective::clearField);
+        return effective.build();
+    }
+
+    private void message(Descriptor type, ByteString message) throws IOException {
         long outer = held;
-        message(type, split(message));
+        message(type, effectiveFields(type, message));
         held = outer;
     }
 
     private void message(Descriptor type, UnknownFieldSet fields) throws IOException {
         if (type.equals(Timestamp.getDescriptor())) {
             timestamp(type, fields);
-        } else if (type.getFile().equals(WrappersProto.getDescriptor())
-                || type.getFile().equals(StructProto.getDescriptor())) {
+        } else if (isPlainValue(type)) {
             // These types stand for the value of their one field.
             FieldDescriptor set = type.getFields().stream()
                     .filter(field -> fields.hasField(field.getNumber()))
@@ -93,20 +150,47 @@ final class ProtobufDecoder {
             field(set, fields);
         } else {
             json.writeStartObject();
-            for (Map.Entry<Integer, UnknownFieldSet.Field> entry :
-                    fields.asMap().entrySet()) {
-                FieldDescriptor field = type.findFieldByNumber(entry.getKey());
-                if (field == null) {
-                    json.writeBinaryField(
-                            entry.getKey().toString(),
-                            entry.getValue().toByteString(entry.getKey()).toByteArray());
-                } else {
-                    json.writeFieldName(field.getName());
-                    field(field, fields);
-                }
-            }
+            members(type, fields);
             json.writeEndObject();
         }
+    }
+
+    private void members(Descriptor type, UnknownFieldSet fields) throws IOException {
+        SortedSet<Integer> numbers = new TreeSet<>(fields.asMap().keySet());
+        int present = numbers.size();
+        if (output.form() == JsonOutput.Form.COMPLETE) {
+            numbers.addAll(implicitFields.computeIfAbsent(type, ProtobufDecoder::withoutPresence));
+        }
+        long ofDefaults = (long) VALUE_BYTES * (numbers.size() - present);
+        hold(ofDefaults);
+        for (int number : numbers) {
+            FieldDescriptor field = type.findFieldByNumber(number);
+            if (field == null) {
+                json.writeBinaryField(
+                        Integer.toString(number),
+                        fields.getField(number).toByteString(number).toByteArray());
+            } else {
+                if (!fields.hasField(number)) {
+                    output.allowMember(field.getName().length() + defaultLength(field));
+                }
+                json.writeFieldName(field.getName());
+                field(field, fields);
+            }
+        }
+        held -= ofDefaults;
+    }
+
+    private static List<Integer> withoutPresence(Descriptor type) {
+        return type.getFields().stream()
+                .filter(field -> !field.hasPresence())
+                .map(FieldDescriptor::getNumber)
+                .toList();
+    }
+
+    private static int defaultLength(FieldDescriptor field) {
+        return field.getJavaType() == FieldDescriptor.JavaType.ENUM
+                ? field.getEnumType().getValues().get(0).getName().length()
+                : "false".length();
     }
 
     private void timestamp(Descriptor type, UnknownFieldSet fields) throws IOException {
@@ -157,7 +241,8 @@ final class ProtobufDecoder {
             case ENUM -> enumValue(field, ((Long) raw).intValue());
             case INT, BOOLEAN -> json.writeRawValue(scalar(field, raw));
             // Protobuf's JSON mapping has 64-bit integers as strings.
-            case LONG, STRING -> json.writeString(scalar(field, raw));
+            case LONG -> json.writeString(scalar(field, raw));
+            case STRING -> output.writeUtf8(((ByteString) raw).newInput(), ((ByteString) raw).size());
         }
     }
 

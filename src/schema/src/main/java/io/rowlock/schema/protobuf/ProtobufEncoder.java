@@ -16,7 +16,6 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.Value;
 import com.google.protobuf.WireFormat;
-import com.google.protobuf.WrappersProto;
 import io.rowlock.schema.common.Budget;
 import io.rowlock.schema.common.FieldPath;
 import io.rowlock.schema.common.Limits;
@@ -29,6 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Converts the JSON of {@link ProtobufDecoder} to Protobuf's binary encoding. As Protobuf's JSON mapping does, it also
@@ -62,8 +62,7 @@ final class ProtobufEncoder {
                     .build()
                     .toByteString();
         }
-        if (type.getFile().equals(WrappersProto.getDescriptor())
-                || type.getFile().equals(StructProto.getDescriptor())) {
+        if (ProtobufDecoder.isPlainValue(type)) {
             // These types stand for the value of their one field.
             FieldDescriptor only = type.findFieldByNumber(type.equals(Value.getDescriptor()) ? kindOf(value) : 1);
             return collect(output -> field(only, value, path, output));
@@ -160,8 +159,15 @@ final class ProtobufEncoder {
             throws IOException {
         if (field.isMapField()) {
             map(field, value, path, output);
-        } else if (!field.isRepeated()) {
+        } else if (field.hasPresence()) {
             tagged(field, value, path, output);
+        } else if (!field.isRepeated()) {
+            // Serializers omit a default, and equal keys must have equal bytes. Only a default is encoded as zeros.
+            ByteString bytes = collect(scalar -> untagged(field, value, path, scalar));
+            if (IntStream.range(0, bytes.size()).anyMatch(index -> bytes.byteAt(index) != 0)) {
+                output.writeTag(field.getNumber(), field.getLiteType().getWireType());
+                output.writeRawBytes(bytes);
+            }
         } else if (!value.isArray()) {
             throw path.expected("an array", value);
         } else if (field.isPacked() && !value.isEmpty()) {

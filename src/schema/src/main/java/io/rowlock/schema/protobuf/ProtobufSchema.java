@@ -1,6 +1,6 @@
 package io.rowlock.schema.protobuf;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.rowlock.schema.ParsedSchema;
@@ -8,6 +8,8 @@ import io.rowlock.schema.SchemaType;
 import io.rowlock.schema.common.AbstractSchema;
 import io.rowlock.schema.common.Budget;
 import io.rowlock.schema.common.FieldPath;
+import io.rowlock.schema.common.JsonOutput;
+import io.rowlock.schema.common.Scalars;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,14 +78,25 @@ public final class ProtobufSchema extends AbstractSchema {
     }
 
     @Override
-    protected void decode(byte[] payload, JsonGenerator json) throws IOException {
+    protected void decode(byte[] payload, JsonOutput output) throws IOException {
         IndexedMessage message = IndexedMessage.read(file, payload);
-        new ProtobufDecoder(json).message(message.type(), message.bytes());
+        new ProtobufDecoder(output).record(message.type(), message.bytes());
     }
 
     @Override
     protected byte[] encode(Input input, Budget budget) throws IOException {
         Descriptor type = IndexedMessage.typeNamed(file, input.message());
+        if (!ProtobufDecoder.isPlainValue(type)
+                && input.value() instanceof ObjectNode object
+                && object.has(JsonOutput.TYPE)) {
+            FieldPath path = FieldPath.ROOT.field(JsonOutput.TYPE);
+            String name = Scalars.string(object.remove(JsonOutput.TYPE), path);
+            if (input.message() == null) {
+                type = IndexedMessage.typeNamed(file, name);
+            } else if (!IndexedMessage.findType(file, name).orElse(type).equals(type)) {
+                throw path.mismatch("the record has the type " + name + ", but " + input.message() + " was requested");
+            }
+        }
         return new IndexedMessage(type, new ProtobufEncoder(budget).message(type, input.value(), FieldPath.ROOT))
                 .write(file);
     }

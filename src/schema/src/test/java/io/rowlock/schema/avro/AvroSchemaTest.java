@@ -75,7 +75,7 @@ class AvroSchemaTest {
         assertThat(any.canonical()).isEqualTo(any.normalized()).isEqualTo(quoted("['x.Line','x.Tax','x.Unit']"));
         assertThat(parse(AVRO, any.formatted("resolved")).incompatibilitiesWith(any))
                 .isEmpty();
-        assertThat(any.toJson(hex("02 00 00"))).isEqualTo(quoted("{'unit':'KG','next':null}"));
+        assertThat(any.toJson(hex("02 00 00"))).isEqualTo(quoted("{'@type':'x.Tax','unit':'KG','next':null}"));
         assertThat(parse(AVRO, "'x.Line'", Map.of("x.Line", line)).canonical()).isEqualTo("\"x.Line\"");
     }
 

@@ -4,6 +4,7 @@ import static io.rowlock.schema.SchemaType.PROTOBUF;
 import static io.rowlock.schema.TestSchemas.hex;
 import static io.rowlock.schema.TestSchemas.parse;
 import static io.rowlock.schema.TestSchemas.quoted;
+import static io.rowlock.schema.TestSchemas.repeat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -36,8 +37,8 @@ class ProtobufDecoderTest {
             optional string a = 1;                       | 0a02 6869                     | {'a':'hi'}
             optional int32 a = 1;                        | 08 05                         | {'a':5}
             optional int32 a = 1;                        | 00                            | {}
-            optional int32 a = 1;                        | 02 02 0805                    | {'second':5}
-            optional int32 a = 1;                        | 04 02 02 0805                 | {'inner':5}
+            optional int32 a = 1;                        | 02 02 0805                    | {'@type':'Second','second':5,'unused':{}}
+            optional int32 a = 1;                        | 04 02 02 0805                 | {'@type':'Second.Inner','inner':5}
             optional int32 a = 1;                        | 00 0801 08ffffffffffffffffff01 | {'a':-1}
             optional uint64 a = 1;                       | 00 08ffffffffffffffffff01     | {'a':'18446744073709551615'}
             optional fixed32 a = 1;                      | 00 0dffffffff                 | {'a':4294967295}
@@ -47,7 +48,8 @@ class ProtobufDecoderTest {
             repeated E a = 1;                            | 00 0801 0807                  | {'a':['B',7]}
             optional bytes a = 1; optional bool b = 2;   | 00 0a03010203 1001            | {'a':'AQID','b':true}
             map<int32, float> a = 1;                     | 00 0a02 0805                  | {'a':{'5':0.0}}
-            optional M m = 1; repeated int32 b = 2;      | 00 0a021001 0a021002          | {'m':{'b':[1,2]}}
+            optional M m = 1; repeated int32 b = 2;      | 00 0a021001 0a021002          | {'m':{'b':[1,2]},'b':[]}
+            oneof o { int32 a = 1; int32 b = 2; }        | 00 0801 1002 0803             | {'a':3}
             optional group G = 1 { optional int32 a = 2; } | 00 0b 1005 0c               | {'g':{'a':5}}
             optional int32 a = 1;                        | 00 1005                       | {'2':'EAU='}
             optional google.protobuf.Timestamp a = 1;    | 00 0a02 083c                  | {'a':'1970-01-01T00:01:00Z'}
@@ -73,6 +75,39 @@ class ProtobufDecoderTest {
         assertThatThrownBy(() -> message(body).toJson(hex(payload)))
                 .isInstanceOf(UndecodableRecordException.class)
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            syntax = 'proto3' | int32 stock = 1; bool active = 2;                     | {'stock':0,'active':false}
+            syntax = 'proto3' | int64 a = 1; string b = 2; bytes c = 3; double d = 4; | {'a':'0','b':'','c':'','d':0.0}
+            syntax = 'proto3' | E a = 1; repeated M b = 2; map<string, M> c = 3;      | {'a':'NONE','b':[],'c':{}}
+            syntax = 'proto3' | optional int32 a = 1; M b = 2; oneof o { E c = 3; }   | {}
+            edition = '2023'  | int32 a = 1; int32 b = 2 [features.field_presence = IMPLICIT]; | {'b':0}
+            """)
+    void printsTheDefaultsOfFieldsWithoutPresence(String syntax, String body, String json) throws Exception {
+        ParsedSchema schema = parse(PROTOBUF, syntax + "; message M { " + body + " } enum E { NONE = 0; }");
+
+        assertThat(schema.toJson(hex("00"))).isEqualTo(quoted(json));
+        assertThat(schema.fromJson(quoted(json))).containsExactly(0);
+    }
+
+    @Test
+    void theKeyOfARowHasNeitherDefaultsNorAType() {
+        assertThat(message("").toKeyJson(hex("02 02 0805"))).isEqualTo(quoted("{'second':5}"));
+    }
+
+    @Test
+    void defaultsHaveTheirOwnLimitWhichValidationIgnores() {
+        ParsedSchema wide = parse(
+                PROTOBUF,
+                "syntax = 'proto3'; message M { repeated M m = 1; %s }"
+                        .formatted(repeat(1_000, " ", i -> "int32 field_%s = %s;".formatted(i, i + 2))));
+        ByteBuffer many = hex("00" + "0a00".repeat(100));
+
+        assertThat(wide.toJson(hex("00" + "0a00".repeat(10)))).hasSizeGreaterThan(150_000);
+        wide.validate(many);
+        assertThatThrownBy(() -> wide.toJson(many)).hasMessageContaining("the limit for a record of its size");
     }
 
     @Test

@@ -14,6 +14,7 @@ import com.google.protobuf.DynamicMessage;
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.UnencodableRecordException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -71,6 +72,32 @@ class ProtobufEncoderTest {
         }
     }
 
+    @Test
+    void decodingAndEncodingKeepsTheBytesOfEveryRandomProto3Record() throws Exception {
+        String fields = """
+                bool a = 1; int32 b = 2; uint64 c = 3; float d = 4; double e = 5; string f = 6; bytes g = 7; E h = 8;
+                optional sint64 i = 9; oneof choice { int32 j = 10; M k = 11; } repeated E l = 12; repeated N m = 13;
+                google.protobuf.DoubleValue n = 14; google.protobuf.Duration o = 15; google.protobuf.Any p = 16;
+                """;
+        String text = """
+                syntax = "proto3";
+                import "google/protobuf/any.proto";
+                import "google/protobuf/duration.proto";
+                import "google/protobuf/wrappers.proto";
+                message M { %s } message N { %s } enum E { A = 0; B = 1; }
+                """.formatted(fields, fields);
+        ParsedSchema schema = parse(PROTOBUF, text);
+        List<Descriptor> types =
+                ProtoReader.read(text, new Linker(Map.of())).descriptor().getMessageTypes();
+        for (int i = 0; i < 200; i++) {
+            ByteString record = ByteString.copyFrom(hex(i % 2 == 0 ? "00" : "02 02"))
+                    .concat(sample(types.get(i % 2), 3).toByteString());
+            String json = schema.toJson(record.asReadOnlyByteBuffer());
+
+            assertThat(schema.fromJson(json)).as(json).isEqualTo(record.toByteArray());
+        }
+    }
+
     private DynamicMessage sample(Descriptor type, int depth) {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         for (FieldDescriptor field : type.getFields()) {
@@ -90,6 +117,21 @@ class ProtobufEncoderTest {
     }
 
     private Object value(FieldDescriptor field, int depth) {
+        if (random.nextInt(3) == 0) {
+            double special =
+                    List.of(0.0, -0.0, Double.NaN, Double.NEGATIVE_INFINITY).get(random.nextInt(4));
+            return switch (field.getJavaType()) {
+                case FLOAT -> (float) special;
+                case DOUBLE -> special;
+                case ENUM ->
+                    field.getEnumType()
+                            .findValueByNumberCreatingIfUnknown(
+                                    field.getEnumType().isClosed() ? 0 : 7);
+                case MESSAGE -> sample(field.getMessageType(), 0);
+                case STRING -> "";
+                default -> field.getDefaultValue();
+            };
+        }
         return switch (field.getJavaType()) {
             case BOOLEAN -> random.nextBoolean();
             case INT -> random.nextInt() >> random.nextInt(32);
@@ -127,6 +169,10 @@ class ProtobufEncoderTest {
                 .isEqualTo(hex("02 02 0805").array());
         assertThat(schema.fromJson("{\"inner\":5}", "Second.Inner"))
                 .isEqualTo(hex("04 02 00 0805").array());
+        assertThat(schema.fromJson(quoted("{'@type':'other.Name','second':5}"), "Second"))
+                .isEqualTo(hex("02 02 0805").array());
+        assertThatThrownBy(() -> schema.fromJson(quoted("{'@type':'shop.Second'}"), "M"))
+                .hasMessageContaining("has the type shop.Second, but M was requested");
         assertThatThrownBy(() -> schema.fromJson("{}", "Third"))
                 .hasMessageContaining("no message type Third. Use one of shop.M, shop.Second, shop.Second.Inner");
     }

@@ -140,7 +140,8 @@ class ProtobufSchemaTest {
                 "import 'all.proto'; message Order { optional m.Money total = 1; }",
                 Map.of("all.proto", all));
 
-        assertThat(order.toJson(hex("00 0a04 0a02 1802"))).isEqualTo(quoted("{'total':{'amount':{'scale':2}}}"));
+        assertThat(order.toJson(hex("00 0a04 0a02 1802")))
+                .isEqualTo(quoted("{'total':{'amount':{'value':'','precision':0,'scale':2}}}"));
         assertThat(descriptor(order.formatted("serialized")).getDependencyList())
                 .containsExactly("all.proto");
     }
