@@ -1,14 +1,17 @@
 package io.rowlock.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rowlock.regex.RejectedPatternException;
 import io.rowlock.schema.common.Budget;
+import io.rowlock.schema.common.ChunkedText;
 import io.rowlock.schema.common.FieldPath;
 import io.rowlock.schema.common.Limits;
 import io.rowlock.schema.common.Mismatch;
 import java.math.BigDecimal;
-import java.util.HashSet;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** Checks one value of a record against {@link Assertions}. The methods return the first mismatch, or null. */
@@ -17,9 +20,9 @@ final class AssertionCheck {
     private final Budget budget;
     private final PropertyPatterns patterns;
 
-    AssertionCheck(Budget budget) {
+    AssertionCheck(Budget budget, PatternCache cache) {
         this.budget = budget;
-        this.patterns = new PropertyPatterns(budget);
+        this.patterns = new PropertyPatterns(budget, cache);
     }
 
     @Nullable
@@ -29,7 +32,7 @@ final class AssertionCheck {
             return path.mismatch("the schema allows no value here");
         }
         Map<String, Kind> values = assertions.values();
-        if (values != null && !values.containsKey(normalized(value))) {
+        if (values != null && !isAmong(values.keySet(), value)) {
             return path.expected(Limits.oneOf(values.keySet().stream()), value);
         }
         Kind kind = Kind.ofValue(value);
@@ -47,13 +50,26 @@ final class AssertionCheck {
 
     /** @throws Mismatch if the pattern cannot be run. That ends the validation, because "not" would invert a result. */
     boolean matches(String pattern, String text, FieldPath path) {
-        return patterns.matches(pattern, text)
-                .orElseThrow(() -> path.mismatch("the pattern " + Limits.excerpt(pattern)
-                        + " cannot be checked, because it is not in RE2's syntax or exceeds a limit"));
+        try {
+            return patterns.isFound(pattern, text);
+        } catch (RejectedPatternException e) {
+            throw path.mismatch("the pattern " + Limits.excerpt(pattern) + " cannot be checked. " + e.getMessage());
+        } catch (Budget.Exhausted e) {
+            throw path.mismatch("the pattern " + Limits.excerpt(pattern)
+                    + " cannot be checked, because the record takes more than " + Limits.CHECK_STEPS + " steps");
+        }
     }
 
-    private String normalized(JsonNode value) {
-        String text = Assertions.normalized(value);
+    /** A long text is joined only if a constant has its length. */
+    private boolean isAmong(Set<String> constants, JsonNode value) {
+        ChunkedText text = normalized(value);
+        return (text.length() <= Limits.SCHEMA_LENGTH
+                        || constants.stream().anyMatch(each -> each.length() == text.length()))
+                && constants.contains(text.toString());
+    }
+
+    private ChunkedText normalized(JsonNode value) {
+        ChunkedText text = Assertions.normalized(value);
         budget.spend(text.length() / 32);
         return text;
     }
@@ -99,10 +115,10 @@ final class AssertionCheck {
     }
 
     private @Nullable Mismatch array(Assertions assertions, JsonNode array, FieldPath path) {
-        Set<String> seen = new HashSet<>();
+        Set<String[]> seen = new TreeSet<>(Arrays::compare);
         for (int i = 0; assertions.uniqueItems() && i < array.size(); i++) {
             budget.spend(1);
-            if (!seen.add(normalized(array.path(i)))) {
+            if (!seen.add(normalized(array.path(i)).chunks())) {
                 return path.element(i).mismatch("it repeats an earlier item, but items must be unique");
             }
         }

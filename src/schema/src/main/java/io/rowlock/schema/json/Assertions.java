@@ -2,6 +2,7 @@ package io.rowlock.schema.json;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
+import io.rowlock.schema.common.ChunkedText;
 import io.rowlock.schema.common.JsonText;
 import java.math.BigDecimal;
 import java.util.EnumSet;
@@ -114,15 +115,15 @@ record Assertions(
     private static Map<String, Kind> normalize(Iterable<JsonNode> values) {
         Map<String, Kind> normalized = new LinkedHashMap<>();
         for (JsonNode value : values) {
-            normalized.put(normalized(value), Kind.ofValue(value));
+            normalized.put(normalized(value).toString(), Kind.ofValue(value));
         }
         return normalized;
     }
 
     /** Returns equal texts for values that JSON Schema considers equal. */
-    static String normalized(JsonNode value) {
-        return JsonText.sorted(value, scalar -> scalar.isNumber() ? DecimalNode.valueOf(number(scalar)) : scalar)
-                .toString();
+    static ChunkedText normalized(JsonNode value) {
+        return JsonText.print(
+                JsonText.sorted(value, scalar -> scalar.isNumber() ? DecimalNode.valueOf(number(scalar)) : scalar));
     }
 
     private static Map<String, BigDecimal> numbers(JsonNode schema, Draft draft) {

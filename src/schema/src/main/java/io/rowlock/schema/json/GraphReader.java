@@ -81,7 +81,7 @@ final class GraphReader {
             reader.unlinked.remove().run();
         }
         reader.rejectUsedDefects(root);
-        return new Graph(root, reader.dynamic);
+        return new Graph(root, reader.dynamic, new PatternCache());
     }
 
     private void rejectUsedDefects(Subschema root) {

@@ -24,7 +24,7 @@ final class ObjectRules {
     ObjectRules(Inclusion inclusion, Budget budget) {
         this.inclusion = inclusion;
         this.budget = budget;
-        this.patterns = new PropertyPatterns(budget);
+        this.patterns = new PropertyPatterns(budget, new PatternCache());
     }
 
     void check(Conjunction writer, Subschema reader, List<Problem> problems) {

@@ -1,45 +1,41 @@
 package io.rowlock.schema.json;
 
 import io.rowlock.regex.RejectedPatternException;
-import io.rowlock.regex.UserPattern;
 import io.rowlock.schema.common.Budget;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Matches property names and strings against the patterns of a schema, in linear time. */
+/** Matches property names and strings against the patterns of a schema, within the budget of one check. */
 final class PropertyPatterns {
-    private static final int STATES_PER_STEP = 100;
-
-    /** Flags and Unicode classes make even a short pattern slow to compile. */
-    private static final int STEPS_FOR_UNICODE_TABLES = 5_000;
-
     private final Budget budget;
-    private final Map<String, Optional<UserPattern>> compiled = new HashMap<>();
+    private final PatternCache cache;
+    private final Map<String, SchemaPattern> used = new HashMap<>();
 
-    PropertyPatterns(Budget budget) {
+    PropertyPatterns(Budget budget, PatternCache cache) {
         this.budget = budget;
+        this.cache = cache;
     }
 
-    /** Returns nothing if the pattern exceeds a limit, or needs backtracking as a lookahead does. */
-    Optional<Boolean> matches(String pattern, String name) {
+    /** @throws RejectedPatternException if the pattern is invalid or exceeds a limit */
+    boolean isFound(String pattern, String text) {
         budget.spend(1);
-        return compiled.computeIfAbsent(pattern, this::compile).map(expression -> {
-            budget.spend((long) expression.states() * name.length() / STATES_PER_STEP);
-            return expression.isFoundIn(name);
-        });
+        return used.computeIfAbsent(pattern, this::load).search().test(text, budget);
     }
 
-    private Optional<UserPattern> compile(String pattern) {
-        boolean usesTables =
-                pattern.replace("(?:", "").contains("(?") || pattern.contains("\\p") || pattern.contains("\\P");
-        budget.spend(pattern.length() + (usesTables ? STEPS_FOR_UNICODE_TABLES : 0L));
+    /** Returns nothing if the pattern is invalid or exceeds a limit. */
+    Optional<Boolean> matches(String pattern, String name) {
         try {
-            UserPattern expression = UserPattern.compile(pattern);
-            budget.spend(expression.states());
-            return Optional.of(expression);
+            return Optional.of(isFound(pattern, name));
         } catch (RejectedPatternException e) {
             return Optional.empty();
         }
+    }
+
+    /** A cached pattern costs the same steps, so that all nodes give a record the same result. */
+    private SchemaPattern load(String source) {
+        SchemaPattern pattern = cache.get(source);
+        budget.spend(pattern.cost());
+        return pattern;
     }
 }

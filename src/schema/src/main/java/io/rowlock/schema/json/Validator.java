@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a record against the subschemas that apply to it and to its parts. Unlike the validator library, it works
- * within a budget, matches patterns in linear time, and opens no URI. It does not check {@code format}.
+ * within a budget, also for patterns, and opens no URI. It does not check {@code format}.
  *
  * <p>The methods return the first mismatch, or null. They add the names or indexes that they have validated to the set
  * {@code evaluated}, which {@code unevaluatedProperties} and {@code unevaluatedItems} need.
@@ -25,9 +25,9 @@ final class Validator {
     private final Budget budget;
     private final AssertionCheck assertions;
 
-    private Validator(Budget budget) {
+    private Validator(Budget budget, PatternCache patterns) {
         this.budget = budget;
-        this.assertions = new AssertionCheck(budget);
+        this.assertions = new AssertionCheck(budget, patterns);
     }
 
     /** @throws Mismatch if the value is invalid */
@@ -35,7 +35,7 @@ final class Validator {
         if (graph.dynamic()) {
             throw FieldPath.ROOT.mismatch("a schema that overrides a dynamic anchor cannot be checked");
         }
-        Mismatch mismatch = new Validator(budget).part(graph.root(), value, FieldPath.ROOT);
+        Mismatch mismatch = new Validator(budget, graph.patterns()).part(graph.root(), value, FieldPath.ROOT);
         if (mismatch != null) {
             throw mismatch;
         }

@@ -10,7 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.schema.ParsedSchema;
 import io.rowlock.schema.UnencodableRecordException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +26,36 @@ class JsonEncodingTest {
     @Test
     void keepsTheTextWithoutAByteOrderMarkAndALineEnd() throws Exception {
         assertThat(any.fromJson("\uFEFF{\"é\": 1.50}\r\n")).asString(UTF_8).isEqualTo("{\"é\": 1.50}");
+    }
+
+    @Test
+    void decodingAndEncodingKeepsEveryRandomRecord() throws Exception {
+        Random random = new Random(Long.getLong("rowlock.schema.seed", 29));
+        for (int i = 0; i < 200; i++) {
+            byte[] record = quoted(value(random, 3)).getBytes(UTF_8);
+
+            any.validate(ByteBuffer.wrap(record));
+            assertThat(any.fromJson(any.toJson(ByteBuffer.wrap(record)))).isEqualTo(record);
+        }
+    }
+
+    private static String value(Random random, int depth) {
+        List<String> leaves =
+                List.of("null", "false", "-0.0", "-0", "1.50", "1E+400", "''", "'\\u0000\\n'", "{'@type':'a'}");
+        return switch (random.nextInt(depth == 0 ? 3 : 5)) {
+            case 0 -> leaves.get(random.nextInt(leaves.size()));
+            case 1 -> random.nextLong() + "123";
+            case 2 -> "'" + "ł😀".repeat(random.nextInt(4_000)) + "'";
+            case 3 -> "[" + repeat(random.nextInt(4), ",", i -> value(random, depth - 1)) + "]";
+            default -> "{" + repeat(random.nextInt(4), ",", i -> "'é" + i + "':" + value(random, depth - 1)) + "}";
+        };
+    }
+
+    @Test
+    void aLongRecordMustBeUtf8Too() {
+        ByteBuffer record = UTF_8.encode('"' + "a".repeat(50_000) + '"').putShort(40_000, (short) 0xc080);
+
+        assertThatThrownBy(() -> any.validate(record)).hasMessageContaining("not UTF-8");
     }
 
     @Test
@@ -43,7 +76,7 @@ class JsonEncodingTest {
             {'oneOf':[{'type':'null'},{'required':['a']}]}       | {}            | field a: it is required
             {'uniqueItems':true}                                 | [1,1.0]       | field [1]: it repeats an earlier item
             {'multipleOf':0.01}                                  | 0.015         | a multiple of 0.01
-            {'not':{'pattern':'(?=a)'}}                          | 'a'           | the pattern (?=a) cannot be checked
+            {'not':{'pattern':'(?=a'}}                           | 'a'           | the pattern (?=a cannot be checked. The pattern is not valid ECMA-262 syntax at character 4: a ) is missing.
             {'$ref':'#'}                                         | 1             | 500 levels
             {}                                                   | ` `           | the text is empty
             {}                                                   | {'a':         | cannot be read as JSON
