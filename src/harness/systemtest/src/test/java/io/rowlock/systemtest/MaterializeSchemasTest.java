@@ -63,7 +63,8 @@ class MaterializeSchemasTest {
                             "json".getBytes(UTF_8),
                             json.frame("{\"amount\":3}".chars().toArray())),
                     new ProducerRecord<>(topic, "short".getBytes(UTF_8), avro.frame()),
-                    withGuid)) {
+                    withGuid,
+                    new ProducerRecord<>(topic, protobuf.frame(0), protobuf.frame(0)))) {
                 Clients.done(producer.send(record));
             }
         }
@@ -75,7 +76,8 @@ class MaterializeSchemasTest {
                 "a 1",
                 "protobuf 2",
                 "json 3",
-                "guid 4");
+                "guid 4",
+                "{} 0");
         shop.await("SELECT reason || ' ' || record_offset FROM rowlock.v_sink_parked", "UNDECODABLE 3");
     }
 

@@ -78,7 +78,7 @@ final class TableRows implements RecordMapper {
         String part = isKey ? "key" : "value";
         try {
             RecordSchemas.Schema schema = schema(framed.id(), part);
-            return schema.toJson(framed.payload(schema));
+            return isKey ? schema.toKeyJson(framed.payload(schema)) : schema.toJson(framed.payload(schema));
         } catch (InvalidPayloadException e) {
             throw new Undecodable("The " + part + " does not match schema " + framed.id() + ". " + e.getMessage());
         }
