@@ -42,6 +42,8 @@ class QuotaCommandTest extends OnOneNode {
             1 | quota set --principal bob producer_byte_rate=0      | greater than 0
             1 | quota set --principal bob produce_rate=1            | producer_byte_rate
             1 | quota set --default users producer_byte_rate=1      | user, client-id or ip
+            1 | quota set --principal User: producer_byte_rate=1    | cannot be empty
+            1 | quota set --ip ::1 connection_creation_rate=2147483648 | below 2^31
             1 | quota delete --principal bob --yes                  | no such quota
             """)
     void explainsAFailure(int exitCode, String line, String message) {

@@ -44,6 +44,11 @@ public final class QuotaValidator {
                 values.put(key, value(key, op.value()));
             }
         }
+        // Release 1.0.0 has stored quotas with an empty name, so a removal is valid.
+        if (parts.containsValue(QuotaEntity.part("")) && (removed.isEmpty() || !values.isEmpty())) {
+            throw new InvalidQuotaException(
+                    "The user or client id of a quota cannot be empty. Write a name, or set the default quota.");
+        }
         return new ClientQuotas.Alteration(QuotaEntity.of(parts), values, removed);
     }
 
@@ -86,6 +91,9 @@ public final class QuotaValidator {
         if (!(value > 0 && value <= (double) Long.MAX_VALUE)) {
             throw new InvalidQuotaException(
                     "Quota " + key.keyName() + " must be greater than 0 and below 2^63, but is " + value + ".");
+        }
+        if (key == QuotaKey.CONNECTION_CREATION_RATE && value > Integer.MAX_VALUE) {
+            throw new InvalidQuotaException("Quota " + key.keyName() + " must be below 2^31, but is " + value + ".");
         }
         if (key.isIntegral() && value != Math.rint(value)) {
             throw new InvalidQuotaException(
