@@ -28,7 +28,6 @@ public final class DeclarationFiles {
     private final YamlBudget budget = new YamlBudget();
     private final ResourceReader resources;
     private final Set<Path> seen = new HashSet<>();
-    private int documents;
 
     private DeclarationFiles(Terminal terminal) {
         this.terminal = terminal;
@@ -45,10 +44,10 @@ public final class DeclarationFiles {
                 files.readFile(source);
             }
         }
-        // A failed checkout or an empty pipe must not revoke all rights of the owner.
-        if (files.documents == 0) {
+        // A failed checkout, an empty pipe or the files of another tool must not revoke all rights of the owner.
+        if (!files.resources.hasDeclarations()) {
             throw CommandException.usage("There are no resources in " + String.join(", ", sources)
-                    + ". A directory is searched for *.yaml and *.yml. To declare nothing, write"
+                    + " that Rowlock reads. A directory is searched for *.yaml and *.yml. To declare nothing, write"
                     + " {apiVersion: v1, kind: List, items: []}.");
         }
         return files.resources.declarations();
@@ -97,10 +96,7 @@ public final class DeclarationFiles {
             throw CommandException.usage("There are no resources in " + file
                     + ", because it is empty. Delete it, or write a comment into it.");
         }
-        YamlParser.parse(source, budget, document -> {
-            documents++;
-            resources.read(document, field -> readSchema(file, field));
-        });
+        YamlParser.parse(source, budget, document -> resources.read(document, field -> readSchema(file, field)));
     }
 
     /** A resource must not make the command read, and then publish, any other file of the machine. */

@@ -40,8 +40,11 @@ final class ResourceReader {
     private final TopicReader topics;
     private final RightsReader rights;
     private final SchemaReader schemas = new SchemaReader();
+    private final Consumer<String> notes;
+    private boolean hasDeclarations;
 
     ResourceReader(Consumer<String> notes) {
+        this.notes = notes;
         topics = new TopicReader(notes);
         rights = new RightsReader(notes);
     }
@@ -56,6 +59,7 @@ final class ResourceReader {
         if (!document.get("items").isList()) {
             throw document.get("items").error("must be a list. Write [] for no resources.");
         }
+        hasDeclarations |= document.get("items").items().isEmpty();
         document.get("items").items().forEach(item -> readResource(item, files));
     }
 
@@ -68,7 +72,12 @@ final class ResourceReader {
                 Vocabulary.CLIENT_QUOTA, rights::readClientQuota,
                 Vocabulary.SCHEMA, each -> schemas.read(each, files));
         Field kind = resource.get("kind");
-        // Without a kind, an unknown field is the more likely cause. With a foreign kind, it is only a symptom.
+        if (ForeignKinds.isForeign(resource, Stream.concat(readers.keySet().stream(), LISTS.stream()))) {
+            notes.accept(kind.location() + ": Skipped the kind " + kind.name() + ", which belongs to another tool.");
+            return;
+        }
+        hasDeclarations = true;
+        // Without a kind, an unknown field is the more likely cause. With a wrong kind, it is only a symptom.
         if (!kind.isAbsent()) {
             kind.choice(readers);
         }
@@ -89,6 +98,11 @@ final class ResourceReader {
 
     static Field pause(Field resource) {
         return resource.get("metadata").get("annotations").get("strimzi.io/pause-reconciliation");
+    }
+
+    /** Whether it has read one of Rowlock's resources, or an empty list. */
+    boolean hasDeclarations() {
+        return hasDeclarations;
     }
 
     Declarations declarations() {

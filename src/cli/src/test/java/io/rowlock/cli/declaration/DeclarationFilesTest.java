@@ -185,6 +185,46 @@ class DeclarationFilesTest {
                 .hasMessageStartingWith(directory.resolve("a.yaml") + ":" + message);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "kafka.strimzi.io/v1, KafkaConnect",
+        "kafka.strimzi.io/v1beta2, Kafka",
+        "kafka.strimzi.io/v1, KafkaMirrorMaker2",
+        "access.strimzi.io/v1alpha1, KafkaAccess",
+        "example.com/v1, KafkaCluster",
+        "v1, Secret",
+        "apps/v1, Deployment"
+    })
+    void theKindOfAnotherToolIsSkippedAndDeclaresNothing(String api, String kind) throws IOException {
+        String foreign = "{apiVersion: %s, kind: %s, data: {password: hunter2}}".formatted(api, kind);
+
+        Declarations declared = read(foreign + "\n---\n" + CLEAN);
+
+        assertThat(declared.topics()).hasSize(1);
+        assertThat(declared.users()).hasSize(1);
+        assertThat(notes.toString())
+                .contains("a.yaml:1: Skipped the kind " + kind)
+                .doesNotContain("hunter2");
+        assertThatThrownBy(() -> read(foreign)).hasMessageContaining("There are no resources");
+        assertThatThrownBy(() -> read("{kind: List, items: [" + foreign + "]}"))
+                .hasMessageContaining("There are no resources");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kafka.strimzi.io/v1, KafkaUsr, kind",
+        "kafka.strimzi.io/v1, User, kind",
+        "rowlock.io/v1, Quota, kind",
+        "kafka.strimzy.io/v1, KafkaUser, apiVersion",
+        "v1, kafkausers, kind",
+        "v1, Lsit, kind",
+        "null, Secret, kind"
+    })
+    void aMisspelledResourceIsNotSkipped(String api, String kind, String field) {
+        assertThatThrownBy(() -> read(CLEAN + "---\n{apiVersion: %s, kind: %s}".formatted(api, kind)))
+                .hasMessageContaining("The field " + field + " is '");
+    }
+
     /** The default would turn a DENY into an ALLOW, or admit every host. */
     @ParameterizedTest
     @CsvSource({"type", "host"})
