@@ -16,7 +16,9 @@ public final class Confirmation {
     /** Shows the planned changes on standard error, and returns only if the user agrees. */
     public void require(Terminal terminal, List<Row> changes, String question) {
         if (!yes) {
-            Tables.table(changes).lines().forEach(terminal::note);
+            StringBuilder table = new StringBuilder();
+            Tables.table(changes, table::append);
+            table.toString().lines().forEach(terminal::note);
             terminal.confirm(question);
         }
     }

@@ -17,9 +17,9 @@ public final class Escapes {
         return safe.toString();
     }
 
-    /** Returns a JSON string. */
-    static String quoted(String text) {
-        return '"' + visible(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
+    /** Returns the content of a JSON string. */
+    static String inQuotes(String text) {
+        return visible(text.replace("\\", "\\\\").replace("\"", "\\\""));
     }
 
     private static String escape(int c) {

@@ -1,7 +1,5 @@
 package io.rowlock.cli.terminal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.List;
 
 /** Prints the result of a command, as text or as one JSON value. */
@@ -22,31 +20,38 @@ public final class Output {
     /** @param ifEmpty goes to standard error, so that scripts count no line for an empty table */
     public void table(List<Row> rows, String ifEmpty) {
         if (json) {
-            print(Row.json(rows) + "\n");
+            Row.json(rows, terminal::print);
+            terminal.print("\n");
         } else if (rows.isEmpty()) {
             terminal.note(ifEmpty);
         } else {
-            print(Tables.table(rows));
+            Tables.table(rows, terminal::print);
         }
+        terminal.flush();
     }
 
     /** Prints one object. Its collections must hold rows. */
     public void details(Row row) {
-        print(json ? row.toJson() + "\n" : Tables.details(row));
+        if (json) {
+            row.printJson(terminal);
+        } else {
+            Tables.details(row, terminal::print);
+        }
+        terminal.flush();
     }
 
     /** Reports a change: as the sentence in text, and as the row in JSON. */
     public void done(Row row, String sentence) {
-        print((json ? row.toJson() : Escapes.visible(sentence)) + "\n");
+        if (json) {
+            row.printJson(terminal);
+        } else {
+            terminal.print(Escapes.visible(sentence) + "\n");
+        }
+        terminal.flush();
     }
 
     /** Returns "1 record" or "2 records". */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
-    private void print(String text) {
-        terminal.write(text.getBytes(UTF_8));
-        terminal.flush();
     }
 }

@@ -3,10 +3,10 @@ package io.rowlock.cli.terminal;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object, or a row of a table. A value is null, a number, a boolean, a row, a collection, or anything else as its text. */
+/** A JSON object, or a row of a table. A value is null, a number, a boolean, a row, a collection, bytes of UTF-8, or anything else as its text. */
 public final class Row {
 
     private final Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -26,23 +26,47 @@ public final class Row {
 
     /** Returns one line of JSON. */
     public String toJson() {
-        return json(this);
+        StringBuilder text = new StringBuilder();
+        json(this, text::append);
+        return text.toString();
     }
 
-    static String json(@Nullable Object value) {
+    /** Prints one line of JSON, without flushing it. */
+    public void printJson(Terminal terminal) {
+        json(this, terminal::print);
+        terminal.print("\n");
+    }
+
+    static void json(@Nullable Object value, Consumer<String> out) {
         if (value instanceof Row row) {
-            return row.fields.entrySet().stream()
-                    .map(field -> Escapes.quoted(field.getKey()) + ":" + json(field.getValue()))
-                    .collect(Collectors.joining(",", "{", "}"));
+            out.accept("{");
+            join(row.fields.entrySet(), out, field -> {
+                json(field.getKey(), out);
+                out.accept(":");
+                json(field.getValue(), out);
+            });
+            out.accept("}");
+        } else if (value instanceof Json json) {
+            TextPieces.forEach(json.text(), piece -> out.accept(Escapes.visible(piece)));
+        } else if (value instanceof Collection<?> values) {
+            out.accept("[");
+            join(values, out, each -> json(each, out));
+            out.accept("]");
+        } else if (value == null || value instanceof Number || value instanceof Boolean) {
+            out.accept(String.valueOf(value));
+        } else {
+            out.accept("\"");
+            TextPieces.forEach(value, piece -> out.accept(Escapes.inQuotes(piece)));
+            out.accept("\"");
         }
-        if (value instanceof Json json) {
-            return Escapes.visible(json.text());
+    }
+
+    private static <T> void join(Collection<T> items, Consumer<String> out, Consumer<T> writer) {
+        String separator = "";
+        for (T item : items) {
+            out.accept(separator);
+            writer.accept(item);
+            separator = ",";
         }
-        if (value instanceof Collection<?> values) {
-            return values.stream().map(Row::json).collect(Collectors.joining(",", "[", "]"));
-        }
-        return value == null || value instanceof Number || value instanceof Boolean
-                ? String.valueOf(value)
-                : Escapes.quoted(value.toString());
     }
 }

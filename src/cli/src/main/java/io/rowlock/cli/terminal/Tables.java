@@ -7,72 +7,85 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Formats rows as aligned text. */
+/** Writes rows as aligned text. It reads them twice, first for the widths, and never holds the whole text. */
 final class Tables {
 
-    private static final String GAP = "  ";
+    private static final int GAP = 2;
 
     private Tables() {}
 
-    /** Returns a header and a line for each row. The first row names the columns. */
-    static String table(List<Row> rows) {
-        List<List<String>> lines = new ArrayList<>();
-        lines.add(rows.get(0).fields().keySet().stream().map(Tables::heading).toList());
-        rows.forEach(row ->
-                lines.add(row.fields().values().stream().map(Tables::cell).toList()));
-        return align(lines);
+    /** Writes a header and a line for each row. The first row names the columns. */
+    static void table(List<Row> rows, Consumer<String> out) {
+        List<String> header =
+                rows.get(0).fields().keySet().stream().map(Tables::heading).toList();
+        Map<Integer, Integer> widths = new HashMap<>();
+        measure(header, widths);
+        rows.forEach(row -> measure(row.fields().values(), widths));
+        line(header, widths, out);
+        rows.forEach(row -> line(row.fields().values(), widths, out));
     }
 
-    /** Returns a line for each plain field, followed by a table for each list of rows. Omits empty lists. */
-    static String details(Row row) {
-        List<List<String>> lines = new ArrayList<>();
-        StringBuilder tables = new StringBuilder();
+    /** Writes a line for each plain field, followed by a table for each list of rows. Omits empty lists. */
+    static void details(Row row, Consumer<String> out) {
+        List<List<Object>> lines = new ArrayList<>();
+        List<List<Row>> tables = new ArrayList<>();
         row.fields().forEach((name, value) -> {
             if (!(value instanceof Collection<?> values)) {
-                lines.add(List.of(heading(name), cell(value)));
+                lines.add(List.of(heading(name), text(value)));
             } else if (!values.isEmpty()) {
-                tables.append('\n')
-                        .append(table(values.stream().map(Row.class::cast).toList()));
+                tables.add(values.stream().map(Row.class::cast).toList());
             }
         });
-        return align(lines) + tables;
+        Map<Integer, Integer> widths = new HashMap<>();
+        lines.forEach(cells -> measure(cells, widths));
+        lines.forEach(cells -> line(cells, widths, out));
+        for (List<Row> rows : tables) {
+            out.accept("\n");
+            table(rows, out);
+        }
     }
 
     private static String heading(String name) {
         return name.replaceAll("([A-Z])", "-$1").toUpperCase(Locale.ROOT);
     }
 
-    private static String cell(@Nullable Object value) {
-        String text = value instanceof Collection<?> values
+    private static void measure(Collection<?> cells, Map<Integer, Integer> widths) {
+        int column = 0;
+        for (Object value : cells) {
+            widths.merge(column++, cell(value, piece -> {}), Math::max);
+        }
+    }
+
+    private static void line(Collection<?> cells, Map<Integer, Integer> widths, Consumer<String> out) {
+        int column = 0;
+        int padding = 0;
+        for (Object value : cells) {
+            for (; padding > 0; padding -= TextPieces.LENGTH) {
+                out.accept(" ".repeat(Math.min(padding, TextPieces.LENGTH)));
+            }
+            padding = widths.getOrDefault(column++, 0) - cell(value, out) + GAP;
+        }
+        out.accept("\n");
+    }
+
+    /** Writes a value, and returns its width. */
+    private static int cell(@Nullable Object value, Consumer<String> out) {
+        int[] width = {0};
+        TextPieces.forEach(text(value), piece -> {
+            String visible = Escapes.visible(piece);
+            width[0] += visible.codePointCount(0, visible.length());
+            out.accept(visible);
+        });
+        return width[0] == 0 ? cell("-", out) : width[0];
+    }
+
+    private static Object text(@Nullable Object value) {
+        return value instanceof Collection<?> values
                 ? values.stream().map(String::valueOf).collect(Collectors.joining(","))
-                : Objects.toString(value, "");
-        return text.isEmpty() ? "-" : Escapes.visible(text);
-    }
-
-    private static String align(List<List<String>> lines) {
-        Map<Integer, Integer> widths = new HashMap<>();
-        for (List<String> line : lines) {
-            for (int column = 0; column < line.size(); column++) {
-                widths.merge(column, width(line.get(column)), Math::max);
-            }
-        }
-        StringBuilder text = new StringBuilder();
-        for (List<String> line : lines) {
-            for (int column = 0; column < line.size() - 1; column++) {
-                String cell = line.get(column);
-                text.append(cell)
-                        .append(" ".repeat(widths.getOrDefault(column, 0) - width(cell)))
-                        .append(GAP);
-            }
-            text.append(line.get(line.size() - 1)).append('\n');
-        }
-        return text.toString();
-    }
-
-    private static int width(String cell) {
-        return cell.codePointCount(0, cell.length());
+                : Objects.requireNonNullElse(value, "");
     }
 }

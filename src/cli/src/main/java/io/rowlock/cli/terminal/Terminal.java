@@ -1,5 +1,7 @@
 package io.rowlock.cli.terminal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.rowlock.admin.CommandException;
 import io.rowlock.ports.settings.ProcessText;
 import java.io.BufferedOutputStream;
@@ -120,6 +122,10 @@ public final class Terminal {
         } catch (IOException e) {
             throw unwritable(e);
         }
+    }
+
+    void print(String text) {
+        write(text.getBytes(UTF_8));
     }
 
     public void flush() {
