@@ -43,4 +43,10 @@ class PositionTest {
     void aTimeNeedsAnOffsetIfTheUsersZoneIsUnknown() {
         assertThatThrownBy(() -> Position.parse("from", "2026-12-26")).isInstanceOf(CommandException.class);
     }
+
+    @ParameterizedTest
+    @CsvSource({"2026-10-25 02:30, 2026-10-25T02:30+02:00", "2026-03-29 02:30, 2026-03-29T03:30+02:00"})
+    void aLocalTimeHasOneMeaningWhenTheClocksChange(String local, String exact) {
+        assertThat(Position.parseLocal("--from", local, BERLIN)).isEqualTo(Position.parse("from", exact));
+    }
 }

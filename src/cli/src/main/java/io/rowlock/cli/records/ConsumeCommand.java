@@ -1,7 +1,5 @@
 package io.rowlock.cli.records;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
@@ -168,8 +166,13 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             Map<TopicPartition, StartOffset> starts = new HashMap<>();
             Map<TopicPartition, Offsets.Range> ranges = Offsets.allRanges(session, partitions);
             if (start.isBeyond(ranges.values())) {
-                terminal.note("No partition has reached offset " + start.value() + ", so reading starts at the end."
-                        + " Write a time as in 2026-01-31T08:00:00Z.");
+                long end = ranges.values().stream()
+                        .mapToLong(Offsets.Range::end)
+                        .max()
+                        .orElse(0);
+                throw CommandException.failed(
+                        "No partition has reached offset " + start.value() + ": the highest end offset is " + end
+                                + ". Write latest for the end, or a time as in 2026-01-31T08:00:00Z.");
             }
             start.resolve(session, partitions).forEach((id, offset) -> starts.put(id, StartOffset.at(offset)));
             return session.client().consumer(config, Subscription.partitions(starts));
@@ -193,7 +196,7 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         for (IncomingRecord each : batch) {
             PrintedRecord record = decoder.apply(each);
             if (json) {
-                terminal.write((RecordJson.format(record) + "\n").getBytes(UTF_8));
+                RecordJson.format(record).printJson(terminal);
             } else {
                 pattern.print(record, terminal);
             }

@@ -67,6 +67,9 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
     @Option(names = "--from-json", description = "Read lines as consume --json prints them.")
     boolean fromJson;
 
+    @Option(names = "--keep-partitions", description = "With --from-json, write to the partition that each line names.")
+    boolean keepsPartitions;
+
     @Option(
             names = {"-H", "--header"},
             paramLabel = "NAME=VALUE",
@@ -115,7 +118,9 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
 
     private long produce(ClientSession session, LineReader lines) {
         Function<byte[], OutgoingRecord> parser = parser().andThen(encoding.encoder(session.connection(), topic));
-        Topics.select(topic, partitions(session), partition == null ? null : List.of(partition));
+        List<Topics.Partition> partitions = partitions(session);
+        Topics.select(topic, partitions, partition == null ? null : List.of(partition));
+        PartitionChoice choice = new PartitionChoice(partition, keepsPartitions, partitions.size(), terminal::note);
         Producer producer = session.client()
                 .producer(
                         ProducerConfig.defaults().withCompression(compression).withDeliveryTimeout(session.timeout()));
@@ -123,7 +128,7 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
             terminal.note("Type one record per line, and end with Ctrl-D.");
         }
         try {
-            sendLines(lines, producer, parser);
+            sendLines(lines, producer, parser.andThen(record -> complete(record, choice)));
         } catch (CommandException e) {
             if (e.reason() != CommandException.Reason.USAGE) {
                 throw e;
@@ -175,8 +180,12 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
             }
             OutgoingRecord record;
             try {
-                record = withHeaders(parser.apply(line));
+                record = parser.apply(line);
             } catch (IllegalArgumentException e) {
+                if (new String(line, UTF_8).matches("[\\h\\v]*")) {
+                    // Spaces are a valid plain value. Where they are no record, they count as an empty line.
+                    continue;
+                }
                 throw new CommandException(
                         CommandException.Reason.USAGE,
                         "Cannot read line " + lines.number() + ": " + e.getMessage() + ".",
@@ -205,9 +214,13 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
         if ((key != null ? 1 : 0) + (separator != null ? 1 : 0) + (fromJson ? 1 : 0) > 1) {
             throw CommandException.usage("Pass only one of --key, --key-separator and --from-json.");
         }
+        if (keepsPartitions && (!fromJson || partition != null)) {
+            throw CommandException.usage(
+                    "--keep-partitions needs --from-json, and cannot be combined with --partition.");
+        }
         if (fromJson) {
             RecordJson json = new RecordJson();
-            return line -> json.parse(line, topic, partition);
+            return line -> json.parse(line, topic);
         }
         if (separator == null) {
             byte[] keyBytes = key == null ? null : key.getBytes(UTF_8);
@@ -235,9 +248,10 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
         throw new IllegalArgumentException("it has no key separator '" + separator + "'");
     }
 
-    private OutgoingRecord withHeaders(OutgoingRecord record) {
+    private OutgoingRecord complete(OutgoingRecord record, PartitionChoice choice) {
         List<RecordHeader> all = new ArrayList<>(record.headers());
         headers.forEach((name, value) -> all.add(new RecordHeader(name, value.getBytes(UTF_8))));
-        return new OutgoingRecord(topic, partition, record.timestampMillis(), record.key(), record.value(), all);
+        return new OutgoingRecord(
+                topic, choice.of(record), record.timestampMillis(), record.key(), record.value(), all);
     }
 }

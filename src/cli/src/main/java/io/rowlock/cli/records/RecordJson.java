@@ -30,7 +30,7 @@ final class RecordJson {
 
     private final JsonProvider provider = JsonProvider.provider();
 
-    static String format(PrintedRecord printed) {
+    static Row format(PrintedRecord printed) {
         IncomingRecord record = printed.source();
         Row row = new Row()
                 .with("topic", record.topic())
@@ -44,8 +44,7 @@ final class RecordJson {
                         record.headers().stream()
                                 .map(header ->
                                         withBytes(new Row().with("name", header.name()), "value", header.value()))
-                                .toList())
-                .toJson();
+                                .toList());
     }
 
     private static Row withField(
@@ -66,11 +65,11 @@ final class RecordJson {
     }
 
     /**
-     * Reads the key, value, headers and timestamp. A key or value that is an object, an array or a number becomes its JSON text.
+     * Reads the key, value, headers, timestamp and partition. A key or value that is an object, an array or a number becomes its JSON text.
      *
      * @throws IllegalArgumentException if the line is not such a record
      */
-    OutgoingRecord parse(byte[] line, String topic, @Nullable Integer partition) {
+    OutgoingRecord parse(byte[] line, String topic) {
         JsonObject object = readObject(line);
         if (!object.containsKey("value") && !object.containsKey("value" + BASE64)) {
             throw new IllegalArgumentException("it has no field \"value\". For a tombstone, write \"value\":null");
@@ -86,7 +85,7 @@ final class RecordJson {
             headers.add(new RecordHeader(utf8("name", name.getString()), bytes(header, "value")));
         }
         return new OutgoingRecord(
-                topic, partition, timestamp(object), bytes(object, "key"), bytes(object, "value"), headers);
+                topic, partition(object), timestamp(object), bytes(object, "key"), bytes(object, "value"), headers);
     }
 
     private JsonObject readObject(byte[] line) {
@@ -102,6 +101,13 @@ final class RecordJson {
             throw new IllegalArgumentException("it is not JSON in UTF-8", e);
         }
         throw new IllegalArgumentException("it is not one JSON object");
+    }
+
+    private static @Nullable Integer partition(JsonObject object) {
+        return object.get("partition") instanceof JsonNumber number
+                        && number.toString().matches("\\d{1,9}")
+                ? number.intValue()
+                : null;
     }
 
     private static @Nullable Long timestamp(JsonObject object) {

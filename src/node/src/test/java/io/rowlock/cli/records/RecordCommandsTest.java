@@ -56,6 +56,46 @@ class RecordCommandsTest extends OnOneNode {
     }
 
     @Test
+    void theDocumentedCopyKeepsThePartitionsOfAnyPartitioner() throws IOException {
+        run("topic create orders -p 3");
+        run("topic create orders-copy -p 3");
+        for (int partition = 0; partition < 3; partition++) {
+            command().input("k:" + partition).run("produce orders -K : -p " + partition);
+        }
+        String[] copy = Files.readAllLines(Path.of("../../docs/reference/command-line.md")).stream()
+                .filter(line -> line.contains("| rowlock produce orders-copy"))
+                .findFirst()
+                .orElseThrow()
+                .replace("rowlock ", "")
+                .split(" \\| ", -1);
+        String lines = run(copy[0]);
+
+        command().input(lines).run(copy[1]);
+
+        assertThat(run("consume orders-copy -e -f %p=%s\\n").lines()).containsExactlyInAnyOrder("0=0", "1=1", "2=2");
+        assertThat(command().input(lines).run("produce narrow --from-json").err())
+                .containsOnlyOnce("pass --keep-partitions");
+        assertThat(command()
+                        .input(lines)
+                        .start("produce narrow --from-json --keep-partitions")
+                        .expect(2)
+                        .err())
+                .contains("narrow has only 1 partition.");
+        assertThat(command().input("{\"value\":1}").start(copy[1]).expect(2).err())
+                .contains("the field \"partition\"");
+        assertThat(fail(2, "produce narrow --keep-partitions")).contains("needs --from-json");
+    }
+
+    @Test
+    void aLineOfSpacesIsSkippedUnlessItIsARecord() {
+        command().input("a:1\n  \n\t\u00a0\r\nb: \n ").run("produce spaced -K :");
+        command().input(" \n{\"value\":2}\n\t\n").run("produce spaced --from-json");
+        command().input("  \n").run("produce spaced");
+
+        assertThat(run("consume spaced -e -f %k=%s|")).isEqualTo("a=1|b= |=2|=  |");
+    }
+
+    @Test
     void startsAtAnOffsetADistanceOrATime() {
         command()
                 .input("{\"value\":0,\"timestamp\":1000}\n{\"value\":1,\"timestamp\":2000}\n{\"value\":2}")
@@ -75,7 +115,9 @@ class RecordCommandsTest extends OnOneNode {
         assertThat(run("group reset-offsets timing --topic timed --to 1500000000000 --yes --json"))
                 .isNotEmpty();
         assertThat(run("consume timed -e -g timing")).isEqualTo("2\n");
-        assertThat(command().run("consume timed -e --from 1000000000000").err()).contains("No partition has reached");
+        assertThat(run("consume timed -e --from 3")).isEmpty();
+        assertThat(fail(1, "consume timed --from 4")).contains("the highest end offset is 3");
+        assertThat(fail(1, "consume timed -e --from 1000000000000")).contains("No partition has reached");
     }
 
     @Test
