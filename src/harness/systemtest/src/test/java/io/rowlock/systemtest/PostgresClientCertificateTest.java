@@ -38,6 +38,11 @@ class PostgresClientCertificateTest {
             // The start connects every datasource.
             try (RowlockProcess node = TestServers.node("certificate", settings)) {
                 node.start();
+                assertThat(node.run("sql", "SELECT source FROM pg_settings WHERE name = 'TimeZone'")
+                                .expectSuccess()
+                                .out())
+                        .as("the server's time zone, over TLS")
+                        .containsAnyOf("configuration file", "default");
                 NodeHttp http = new NodeHttp(node);
                 Wait.until(
                         "a renewal of the lease is confirmed",

@@ -14,11 +14,15 @@ import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code rowlock sql} on a node's embedded PostgreSQL. */
 @ExtendWith(SharedBroker.class)
@@ -118,6 +122,67 @@ class SqlCommandTest {
         } finally {
             command.destroyForcibly();
         }
+    }
+
+    @Test
+    void readsTimesAsPsqlDoes() {
+        PostgresAccess admin = node.postgres();
+        OutboxDatabase.run(admin, "CREATE ROLE " + table + " LOGIN PASSWORD 'secret'");
+        String noon = "SELECT '01/02/2027 12:00'::timestamptz AT TIME ZONE 'UTC'";
+
+        assertThat(asRole("TZ=America/Lima", "SELECT source FROM pg_settings WHERE name = 'TimeZone'")
+                        .expectSuccess()
+                        .out())
+                .containsAnyOf("configuration file", "command line", "default");
+
+        OutboxDatabase.run(
+                admin,
+                "ALTER ROLE %1$s SET timezone = 'Asia/Tokyo'; ALTER ROLE %1$s SET datestyle = 'German'"
+                        .formatted(table));
+        assertThat(asRole("TZ=America/Lima", noon).expectSuccess().out()).contains("2027-02-01 03:00:00");
+        assertThat(asRole("PGTZ=Europe/Berlin", noon).expectSuccess().out()).contains("2027-02-01 11:00:00");
+        assertThat(asRole("PGTZ=Nowhere", noon).err()).contains("PGTZ is 'Nowhere'");
+    }
+
+    private CommandResult asRole(String variable, String sql) {
+        List<String> line = new ArrayList<>(List.of("env", variable));
+        line.addAll(node.commandLine(
+                "sql",
+                "--quarkus.datasource.jdbc.url=" + node.postgres().url(),
+                "--quarkus.datasource.username=" + table,
+                "--quarkus.datasource.password=secret"));
+        return CommandResult.of(line, sql);
+    }
+
+    @ParameterizedTest
+    @LongTier
+    @CsvSource({"100000, 1, 600, false", "100000, 1, 600, true", "100000, 100, 6, false", "1, 1, 60000000, true"})
+    void aResultWithinTheLimitsFitsASmallHeap(int rows, int columns, int bytes, boolean json) {
+        String values =
+                String.join(",", Collections.nCopies(columns, "chr(322) || repeat('x', " + (bytes - 2) + ") AS v"));
+        List<String> command = node.commandLine("sql", "--json=" + json);
+        command.removeIf(word -> word.matches("-Xm[sx].*"));
+        command.add(1, "-Xmx256m");
+        command.addAll(0, List.of("sh", "-c", "\"$@\" | tr -cd x | wc -c", "sh"));
+
+        CommandResult result = CommandResult.of(command, "SELECT " + values + " FROM generate_series(1, " + rows + ")");
+
+        assertThat(result.out().strip()).as(result.err()).isEqualTo(Integer.toString(rows * columns * (bytes - 2)));
+    }
+
+    @Test
+    void aQueryCommitsAllItsRowsOrNone() throws SQLException {
+        CommandResult result = CommandResult.of(node.commandLine("sql"), """
+                CREATE TABLE %1$s (n integer);
+                CREATE FUNCTION pg_temp.put(n integer) RETURNS void LANGUAGE sql AS 'INSERT INTO %1$s VALUES (1 / (3000 - n))';
+                SELECT pg_temp.put(generate_series(1, 2500));
+                VACUUM %1$s;
+                BEGIN; SELECT pg_temp.put(generate_series(1, 2500)); ROLLBACK;
+                SELECT pg_temp.put(generate_series(1, 3000));
+                """.formatted(table));
+
+        assertThat(result.err()).contains("line 6", "division by zero");
+        assertThat(query("SELECT count(*) FROM public." + table)).isEqualTo("2500");
     }
 
     private void assertFails(int exitCode, String message, String... arguments) {

@@ -1,6 +1,7 @@
 package io.rowlock.node.command.sql;
 
 import io.rowlock.admin.CommandException;
+import io.rowlock.node.command.sql.driver.DefaultZoneDriver;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.postgres.EmbeddedLogin;
 import io.rowlock.postgres.EmbeddedPostgresException;
@@ -20,8 +21,6 @@ import org.postgresql.Driver;
 /** The database of a node's settings, and the node's login to it. */
 final class ClusterDatabase {
 
-    static final int RESULT_MIB_MAX = 64;
-
     /** A user's tables are created in the first schema. Rowlock's views need no prefix. */
     private static final String SEARCH_PATH = "public,rowlock";
 
@@ -39,7 +38,7 @@ final class ClusterDatabase {
         properties.putAll(Map.of(
                 "ApplicationName", "rowlock-sql",
                 "socketTimeout", "0",
-                "maxResultBuffer", Integer.toString(RESULT_MIB_MAX << 20)));
+                "maxResultBuffer", Integer.toString(SqlResult.BYTES_MAX)));
     }
 
     static ClusterDatabase of(NodeConfigReader.Result config) {
@@ -58,7 +57,7 @@ final class ClusterDatabase {
 
     Connection connect() {
         try {
-            Connection connection = Objects.requireNonNull(new Driver().connect(url, properties));
+            Connection connection = DefaultZoneDriver.connect(url, properties);
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SET search_path = " + SEARCH_PATH);
             }

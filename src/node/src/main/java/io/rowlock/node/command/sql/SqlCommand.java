@@ -140,6 +140,7 @@ public final class SqlCommand implements Callable<Integer> {
     private void run(ClusterDatabase database, LineReader input, boolean prompts) throws SQLException {
         StatementSplitter splitter = new StatementSplitter();
         try (SqlSession session = new SqlSession(database.connect(), terminal, json)) {
+            session.applyTimeSettings();
             if (prompts) {
                 terminal.note("End each statement with a semicolon, and leave with Ctrl-D.");
             }
@@ -175,7 +176,7 @@ public final class SqlCommand implements Callable<Integer> {
                 session.run(statement.text());
             } catch (SQLException e) {
                 String cause = String.valueOf(e.getMessage()).startsWith(RESULT_TOO_LARGE)
-                        ? "The result is larger than " + ClusterDatabase.RESULT_MIB_MAX + " MiB: select less."
+                        ? SqlResult.TOO_LARGE
                         : e.getMessage();
                 String state = e.getSQLState() == null ? "" : " with SQLSTATE " + e.getSQLState();
                 String where = prompts ? "" : "The statement in line " + statement.line() + " failed" + state + ".\n";

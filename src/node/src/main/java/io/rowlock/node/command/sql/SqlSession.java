@@ -1,37 +1,34 @@
 package io.rowlock.node.command.sql;
 
-import io.rowlock.cli.terminal.Escapes;
 import io.rowlock.cli.terminal.Output;
-import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
-import java.math.BigDecimal;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Locale;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
+import org.postgresql.core.BaseStatement;
+import org.postgresql.core.QueryExecutor;
 import org.postgresql.core.TransactionState;
 
 /** Runs statements on one connection, and prints their results. */
 final class SqlSession implements AutoCloseable {
 
-    static final int ROWS_MAX = 100_000;
+    private static final int FETCH_ROWS = 1_000;
+    private static final Pattern CHANGE = Pattern.compile("(?i)(insert|update|delete|merge|with)\\b");
 
-    private static final Set<String> NUMBERS =
-            Set.of("int2", "int4", "int8", "serial", "bigserial", "numeric", "float4", "float8");
+    /** The statements that can return many rows. Unlike VACUUM or CALL, they have the same effect in a transaction of their own. */
+    private static final Pattern QUERY = Pattern.compile(
+            "(?is)\\(|(select|with|values|table|execute|fetch|(insert|update|delete|merge)\\b.*\\breturning)\\b");
 
     private final Connection connection;
     private final Terminal terminal;
     private final Output output;
     private final Thread cancelAtExit = new Thread(this::cancel, "rowlock-sql-cancel");
-    private volatile @Nullable Statement running;
+    private volatile boolean running;
 
     SqlSession(Connection connection, Terminal terminal, boolean json) {
         this.connection = connection;
@@ -40,68 +37,64 @@ final class SqlSession implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(cancelAtExit);
     }
 
+    void applyTimeSettings() throws SQLException {
+        TimeSettings.apply(connection, terminal);
+    }
+
+    /** Reads a query through a cursor, which needs a transaction. The driver would otherwise hold an array for every value. */
     void run(String sql) throws SQLException {
+        boolean isQuery = QUERY.matcher(sql).lookingAt();
+        boolean commits = isQuery && !isInTransaction();
+        running = true;
         try (Statement statement = connection.createStatement()) {
-            statement.setEscapeProcessing(false);
-            running = statement;
-            boolean hasRows = statement.execute(sql);
-            for (SQLWarning notice = statement.getWarnings(); notice != null; notice = notice.getNextWarning()) {
-                terminal.note(String.valueOf(notice.getMessage()));
+            connection.setAutoCommit(!commits);
+            SqlResult result = execute(statement, sql, isQuery);
+            if (commits) {
+                connection.clearWarnings();
+                connection.commit();
+                printNotices(connection.getWarnings());
             }
-            if (hasRows) {
-                print(statement.getResultSet());
-            } else if (sql.stripLeading()
-                    .toLowerCase(Locale.ROOT)
-                    .matches("(?s)(insert|update|delete|merge|with)\\b.*")) {
+            if (result != null) {
+                result.print();
+            } else if (CHANGE.matcher(sql).lookingAt()) {
                 terminal.note("Changed " + Output.count(statement.getLargeUpdateCount(), "row") + ".");
             }
         } finally {
-            running = null;
+            running = false;
+            if (commits && !connection.isClosed()) {
+                connection.rollback();
+                connection.setAutoCommit(true);
+            }
         }
     }
 
-    private void print(ResultSet result) throws SQLException {
-        ResultSetMetaData columns = result.getMetaData();
-        List<String> names = new ArrayList<>();
-        List<String> types = new ArrayList<>();
-        for (int column = 1; column <= columns.getColumnCount(); column++) {
-            String name =
-                    output.isJson() ? columns.getColumnLabel(column) : Escapes.visible(columns.getColumnLabel(column));
-            while (names.contains(name)) {
-                name += "_" + column;
-            }
-            names.add(name);
-            types.add(columns.getColumnTypeName(column));
-        }
-        if (types.stream().allMatch("void"::equals)) {
-            return;
-        }
-        List<Row> rows = new ArrayList<>();
-        while (result.next()) {
-            if (rows.size() == ROWS_MAX) {
-                throw new SQLException(
-                        "The statement has run, but its result has more than " + ROWS_MAX + " rows: add a LIMIT.");
-            }
-            Row row = new Row();
-            for (int column = 0; column < names.size(); column++) {
-                row.with(names.get(column), value(types.get(column), result.getString(column + 1)));
-            }
-            rows.add(row);
-        }
-        output.table(rows, "No rows.");
-    }
-
-    private @Nullable Object value(String type, @Nullable String text) {
-        if (text == null) {
+    private @Nullable SqlResult execute(Statement statement, String sql, boolean usesCursor) throws SQLException {
+        statement.setEscapeProcessing(false);
+        statement.setFetchSize(FETCH_ROWS);
+        // Without the flag, the driver uses no cursor after a script's own BEGIN.
+        boolean hasRows = statement
+                .unwrap(BaseStatement.class)
+                .executeWithFlags(sql, usesCursor ? QueryExecutor.QUERY_FORWARD_CURSOR : 0);
+        printNotices(statement.getWarnings());
+        if (!hasRows) {
             return null;
         }
-        if (type.equals("bool")) {
-            return text.equals("t");
+        try (ResultSet rows = statement.getResultSet()) {
+            SqlResult result = new SqlResult(rows.getMetaData(), output);
+            if (!result.read(rows)) {
+                // The statement has run only in part, so its transaction must not commit.
+                connection.close();
+                throw new SQLException(SqlResult.TOO_LARGE);
+            }
+            printNotices(rows.getWarnings());
+            return result;
         }
-        // NaN and Infinity are not numbers in JSON.
-        return output.isJson() && NUMBERS.contains(type) && Character.isDigit(text.charAt(text.length() - 1))
-                ? new BigDecimal(text)
-                : text;
+    }
+
+    private void printNotices(@Nullable SQLWarning first) {
+        for (SQLWarning notice = first; notice != null; notice = notice.getNextWarning()) {
+            terminal.note(String.valueOf(notice.getMessage()));
+        }
     }
 
     boolean isInTransaction() throws SQLException {
@@ -114,10 +107,9 @@ final class SqlSession implements AutoCloseable {
 
     /** After Ctrl-C, PostgreSQL would otherwise finish the statement, and commit it. */
     private void cancel() {
-        Statement statement = running;
         try {
-            if (statement != null) {
-                statement.cancel();
+            if (running) {
+                connection.unwrap(BaseConnection.class).cancelQuery();
             }
         } catch (SQLException e) {
             terminal.note("Cannot cancel the statement: " + e.getMessage());

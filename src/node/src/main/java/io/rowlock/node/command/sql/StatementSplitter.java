@@ -87,6 +87,7 @@ final class StatementSplitter {
     private List<Sql> finish() {
         List<Sql> statement = text.isEmpty() ? List.of() : List.of(new Sql(text.toString(), firstLine));
         text.setLength(0);
+        text.trimToSize();
         lastWord = "";
         return statement;
     }
