@@ -1543,12 +1543,12 @@ components:
           type: [array, 'null']
           items: {type: string}
         lag:
-          description: The sum over the partitions with an offset. Null if an end offset is unknown.
+          description: The sum over all partitions of its topics. Null if an end offset is unknown.
           type: [integer, 'null']
         partitionsBeyondEnd:
           description: The number of partitions in which the offset is known to be beyond the end offset.
           type: [integer, 'null']
-        lagMs: {description: The highest lagMs of the partitions with an offset. Absent if one is unknown., type: integer}
+        lagMs: {description: The highest lagMs of all partitions of its topics. Absent if one is unknown., type: integer}
     GroupOffset:
       type: object
       required: [topic, partition, offset, endOffset, lag, beyondEnd, members]

@@ -59,8 +59,8 @@ public final class GroupAdmin {
     }
 
     /**
-     * {@code rowlock.consume} stores offsets without the coordinator. The coordinator lists such a group only after its offsets were
-     * fetched, so this fetches those of an unlisted group.
+     * {@code rowlock.consume} stores offsets without the coordinator. A coordinator of release 1.0.0, or one with a slow database, lists
+     * such a group only after its offsets were fetched. So this fetches those of an unlisted group.
      */
     Optional<Listed> find() {
         return findListed().or(() -> hasCommittedOffsets() ? findListed() : Optional.empty());

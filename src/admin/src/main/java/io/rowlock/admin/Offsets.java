@@ -62,9 +62,9 @@ public final class Offsets {
         return ranges;
     }
 
-    /** Returns the high watermarks. Omits partitions that do not exist, or that the user may not describe. */
-    public static Map<TopicPartition, Long> ends(AdminSession session, Set<TopicPartition> partitions) {
-        return list(session, Topics.current(session, partitions), LATEST, false);
+    /** Returns the ranges up to the high watermarks. Omits partitions that do not exist, or that the user may not describe. */
+    public static Map<TopicPartition, Range> visibleRanges(AdminSession session, Set<TopicPartition> partitions) {
+        return ranges(session, Topics.current(session, partitions), false);
     }
 
     /** Returns the first offset at or after a time, or -1 without such a record. */

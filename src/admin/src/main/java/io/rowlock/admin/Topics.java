@@ -82,9 +82,14 @@ public final class Topics {
     /** Returns the placement of those partitions that exist, and that the user may describe. */
     static List<Partition> current(AdminSession session, Set<TopicPartition> partitions) {
         Set<String> names = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
-        return flatten(describe(session, names, false, error -> isUnknown(error) || !error.isRetriable())).stream()
+        return visible(session, names).stream()
                 .filter(each -> partitions.contains(each.id()))
                 .toList();
+    }
+
+    /** Returns the partitions of those topics that exist, and that the user may describe. */
+    static List<Partition> visible(AdminSession session, Set<String> names) {
+        return flatten(describe(session, names, false, error -> isUnknown(error) || !error.isRetriable()));
     }
 
     /** Returns a topic's partitions. For an unknown topic it returns none, and the cluster creates it if its settings allow that. */

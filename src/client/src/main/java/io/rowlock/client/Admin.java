@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Manages topics, groups and offsets.
@@ -201,8 +203,9 @@ public final class Admin {
     }
 
     /**
-     * Looks up a group's lag in each partition where it has an offset. The lag is the distance from the committed offset to the end
-     * offset, so it includes transaction markers. For a share group, it is {@link ShareOffset#lag}.
+     * Looks up a group's lag in each partition of the topics where it has an offset or an assignment. The lag is the distance from the
+     * committed offset to the end offset, so it includes transaction markers. Without a commit, it counts from the log start offset.
+     * For a share group, it is {@link ShareOffset#lag}.
      */
     public Uni<Map<TopicPartition, Long>> lag(String group) {
         return typeOf(group).chain(type -> type.equals(GroupListing.SHARE) ? shareLag(group) : committedLag(group));
@@ -228,12 +231,32 @@ public final class Admin {
 
     private Uni<Map<TopicPartition, Long>> committedLag(String group) {
         return committedOffsets(group)
-                .chain(committed -> latestOffsets(committed.keySet()).map(ends -> {
-                    Map<TopicPartition, Long> lag = new HashMap<>();
-                    committed.forEach((id, commit) ->
-                            lag.put(id, Math.max(0, Objects.requireNonNull(ends.get(id)) - commit.offset())));
-                    return lag;
-                }));
+                .chain(committed -> partitionsOf(group, committed.keySet())
+                        .chain(this::earliestOffsets)
+                        .chain(starts -> latestOffsets(starts.keySet()).map(ends -> {
+                            Map<TopicPartition, Long> lag = new HashMap<>();
+                            starts.forEach((id, start) -> {
+                                OffsetAndMetadata commit = committed.get(id);
+                                long next = commit == null ? start : commit.offset();
+                                lag.put(id, Math.max(0, Objects.requireNonNull(ends.get(id)) - next));
+                            });
+                            return lag;
+                        })));
+    }
+
+    /** Returns all partitions of the topics in which a group has an offset or an assignment. */
+    private Uni<List<TopicPartition>> partitionsOf(String group, Set<TopicPartition> committed) {
+        return groupMembers(group)
+                .chain(members -> {
+                    Set<String> names = new HashSet<>();
+                    committed.forEach(id -> names.add(id.topic()));
+                    members.forEach(member -> member.partitions().forEach(id -> names.add(id.topic())));
+                    return describeTopics(names);
+                })
+                .map(found -> found.values().stream()
+                        .flatMap(topic -> IntStream.range(0, topic.partitions())
+                                .mapToObj(index -> new TopicPartition(topic.name(), index)))
+                        .toList());
     }
 
     /** A group that does not exist counts as classic. */

@@ -51,12 +51,12 @@ public final class GroupCommand extends ClientCommand {
         return run(session -> {
             GroupAdmin.Listed listed = new GroupAdmin(session, id).require();
             GroupDescription group = GroupDescription.read(session, listed);
-            Map<TopicPartition, Long> ends = Offsets.ends(session, group.partitionIds());
+            Map<TopicPartition, Offsets.Range> ranges = Offsets.visibleRanges(session, group.partitionIds());
             output().details(summary(listed)
-                    .with("totalLag", group.totalLag(ends))
+                    .with("totalLag", group.totalLag(ranges))
                     .with(
                             "partitions",
-                            group.partitions(ends).stream()
+                            group.partitions(ranges).stream()
                                     .map(each -> output().isJson()
                                             ? row(each).with("beyondEnd", each.beyondEnd())
                                             : row(each))
@@ -64,7 +64,13 @@ public final class GroupCommand extends ClientCommand {
                     .with(
                             "members",
                             group.members().stream().map(GroupCommand::row).toList()));
-            for (GroupDescription.Partition each : group.beyondEnd(ends)) {
+            long unknown = group.partitionIds().stream()
+                    .filter(each -> group.countsLagIn(each) && !ranges.containsKey(each))
+                    .count();
+            if (unknown > 0) {
+                terminal.note("The total lag omits " + Output.count(unknown, "partition") + " without a leader.");
+            }
+            for (GroupDescription.Partition each : group.beyondEnd(ranges)) {
                 terminal.note("Offset " + each.offset() + " is beyond the end of " + each.id() + ", which is "
                         + each.endOffset()
                         + ". The group may skip new records: stop its consumers, and reset the offset.");

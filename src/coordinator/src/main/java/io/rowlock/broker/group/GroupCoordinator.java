@@ -48,6 +48,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,7 @@ public final class GroupCoordinator {
     private final AtomicLong topicChanges = new AtomicLong();
     private final List<GroupShard> shards;
     private final SlotManager slotManager;
+    private final PositionOnlyGroups positionOnly;
     private final int nodeId;
     private final Supplier<MetadataImage> image;
     private volatile @Nullable CoordinatorCluster cluster;
@@ -118,6 +120,7 @@ public final class GroupCoordinator {
         }
         shards = List.copyOf(parts);
         shards.forEach(slotManager::add);
+        positionOnly = new PositionOnlyGroups(store::positionOnlyGroups, this::loadIfUnknown, ports.scheduler());
     }
 
     /** The manager of this node's slots, which other coordinators share. {@link #start} and {@link #stop} control it. */
@@ -268,11 +271,16 @@ public final class GroupCoordinator {
     public void describe(String groupId, Executor host, Consumer<DescribeGroupResult> callback) {
         int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.describe(groupId, slot, callback), host);
+        onExistingGroup(
+                groupId, host, reply -> shard.describe(groupId, slot, reply), DescribeGroupResult::error, callback);
     }
 
     /** Lists the persisted groups that this node coordinates. */
     public void list(Executor host, Consumer<GroupListResult> callback) {
+        positionOnly.load(ids -> host.execute(() -> listLoaded(host, callback)));
+    }
+
+    private void listLoaded(Executor host, Consumer<GroupListResult> callback) {
         AtomicReferenceArray<GroupListResult> parts = new AtomicReferenceArray<>(shards.size());
         AtomicInteger left = new AtomicInteger(shards.size());
         for (int i = 0; i < shards.size(); i++) {
@@ -296,7 +304,7 @@ public final class GroupCoordinator {
                 BrokerMetrics.REBALANCES,
                 shards.stream().mapToLong(GroupShard::rebalances).sum());
         CompletableFuture<GroupListResult> listed = new CompletableFuture<>();
-        list(Runnable::run, listed::complete);
+        listLoaded(Runnable::run, listed::complete);
         Map<String, Integer> phases = new HashMap<>();
         listed.completeOnTimeout(new GroupListResult(ErrorCode.NONE, List.of()), READ_MILLIS_MAX, TimeUnit.MILLISECONDS)
                 .join()
@@ -388,7 +396,12 @@ public final class GroupCoordinator {
             String groupId, List<TopicOffsetKeys> topics, Executor host, Consumer<OffsetDeleteResult> callback) {
         int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.deleteOffsets(groupId, slot, topics, callback), host);
+        onExistingGroup(
+                groupId,
+                host,
+                reply -> shard.deleteOffsets(groupId, slot, topics, reply),
+                OffsetDeleteResult::error,
+                callback);
     }
 
     /**
@@ -397,7 +410,7 @@ public final class GroupCoordinator {
     public void deleteGroup(String groupId, Executor host, Consumer<ErrorCode> callback) {
         int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
-        shard.owner().execute(() -> shard.deleteGroup(groupId, slot, callback), host);
+        onExistingGroup(groupId, host, reply -> shard.deleteGroup(groupId, slot, reply), error -> error, callback);
     }
 
     /** Queues a request's operation behind the group's earlier ones. {@code onError} receives a rejection before that. */
@@ -405,5 +418,33 @@ public final class GroupCoordinator {
         int slot = slotOf(groupId);
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.submit(groupId, slot, request, onError), host);
+    }
+
+    /** Runs a request on the group's owner. It runs again if the group was unknown, and turns out to have positions. */
+    private <T> void onExistingGroup(
+            String groupId,
+            Executor host,
+            Consumer<Consumer<T>> request,
+            Function<T, ErrorCode> errorOf,
+            Consumer<T> callback) {
+        OwnerExecutor owner = shard(slotOf(groupId)).owner();
+        Consumer<T> onResult = result -> {
+            if (errorOf.apply(result) != ErrorCode.GROUP_ID_NOT_FOUND) {
+                callback.accept(result);
+                return;
+            }
+            positionOnly.load(ids -> owner.execute(
+                    ids.contains(groupId) ? () -> request.accept(callback) : () -> callback.accept(result),
+                    Runnable::run));
+        };
+        owner.execute(() -> request.accept(onResult), host);
+    }
+
+    private CompletableFuture<?> loadIfUnknown(String groupId) {
+        CompletableFuture<Void> loaded = new CompletableFuture<>();
+        int slot = slotOf(groupId);
+        GroupShard shard = shard(slot);
+        shard.owner().execute(() -> shard.loadIfUnknown(groupId, slot, () -> loaded.complete(null)));
+        return loaded;
     }
 }

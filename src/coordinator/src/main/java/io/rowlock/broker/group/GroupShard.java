@@ -187,6 +187,15 @@ final class GroupShard extends CoordinatorShard<StoredGroup> {
         }
     }
 
+    /** Loads a group that has only positions. The fetch is queued behind a deletion of the group, so it cannot undo one. */
+    void loadIfUnknown(String groupId, int slot, Runnable done) {
+        if (groups.find(groupId) == null) {
+            fetch(new CommittedOffsetQuery(groupId, null), MemberClaim.NON_MEMBER, slot, result -> done.run());
+        } else {
+            done.run();
+        }
+    }
+
     void deleteOffsets(String groupId, int slot, List<TopicOffsetKeys> topics, Consumer<OffsetDeleteResult> callback) {
         ErrorCode rejection = checkAvailable(groupId, slot);
         if (rejection == ErrorCode.NONE) {

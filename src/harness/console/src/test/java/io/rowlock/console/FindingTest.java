@@ -43,6 +43,7 @@ class FindingTest extends OnOneNode {
                                 .getBytes(UTF_8)))
                 .toList());
         kafka.commit("audit", "orders", 0, 15);
+        kafka.commit("audit", "orders", 1, 15);
         kafka.commit("shipping", "orders", 0, 3);
         kafka.commit("shipping", "orders", 1, 10);
         kafka.commit("archiver", "archive", 0, 0);

@@ -104,6 +104,18 @@ class EmbeddedAdminTest extends BrokerContract {
     }
 
     @Test
+    void theLagIncludesPartitionsWithoutACommit() {
+        Admin admin = client.admin();
+        TopicPartition unread = createWithRecords(3);
+        TopicPartition added = new TopicPartition(topic, 1);
+        await(admin.addPartitions(topic, 2));
+
+        await(admin.alterCommittedOffsets(group(), Map.of(added, OffsetAndMetadata.of(0))));
+
+        assertThat(await(admin.lag(group()))).containsOnly(entry(unread, 3L), entry(added, 0L));
+    }
+
+    @Test
     void altersShareOffsets() {
         Admin admin = client.admin();
         TopicPartition partition = createWithRecords(3);

@@ -251,6 +251,16 @@ class MetricsTest {
         assertThat(rows("v_lag", "ahead", "lag, beyond_end")).containsExactly("0 t");
     }
 
+    @Test
+    void theLagOfAGroupWithOnePositionCoversAllPartitions() {
+        String returns = Clients.topic(cluster, "returns", List.of(List.of(1, 2, 3), List.of(2, 3, 1)), Map.of());
+        Clients.fill(cluster, Clients.partitions(returns, 2), 10);
+
+        cluster.queryText("SELECT rowlock.consume('refunds', '" + returns + "', 0, 3)");
+
+        awaitMetrics(Map.of("rowlock_group_lag_records{group=refunds}", 16));
+    }
+
     private static void configureGroup(String groupId, String key, String value) {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
         try (Admin admin = Clients.admin(cluster)) {

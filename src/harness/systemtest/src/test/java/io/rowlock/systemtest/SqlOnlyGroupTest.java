@@ -11,7 +11,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,6 +43,30 @@ class SqlOnlyGroupTest {
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         assertThat(new JsonObject(response.body()).getJsonArray("items").getJsonObject(0))
                 .contains(Map.entry("offset", "4712"), Map.entry("endOffset", "1"), Map.entry("beyondEnd", true));
+    }
+
+    @Test
+    void kafkasClientListsIt() {
+        consume(0);
+
+        try (Admin admin = Clients.admin(node)) {
+            Wait.until(
+                    "the group is listed",
+                    () -> Clients.get(admin.listGroups().all()).stream()
+                            .anyMatch(each -> each.groupId().equals(group)));
+        }
+    }
+
+    @Test
+    void kafkasClientDescribesIt() {
+        consume(0);
+
+        try (Admin admin = Clients.admin(node)) {
+            Wait.await("the group is found")
+                    .untilAsserted(() -> assertThat(
+                                    admin.describeClassicGroups(List.of(group)).all())
+                            .succeedsWithin(Wait.TIMEOUT));
+        }
     }
 
     @Test

@@ -151,12 +151,27 @@ class AdminApiTest extends OnOneNode {
                         json(
                                 "{'id':'" + id
                                         + "','type':'classic','state':'Empty','coordinator':1,'members':0,'topics':['reset'],'lag':4,'partitionsBeyondEnd':0}"));
-        assertThat(each(api.get(group + "/offsets"), "/lag")).containsExactly("4");
+        assertThat(each(api.get(group + "/offsets"), "/lag")).containsExactly("4", "0");
         assertThat(each(api.get(group + "/members"), "/id")).isEmpty();
         assertThat(each(api.get("/groups?filter=billing&type=share"), "/id")).isEmpty();
 
         api.expect(204, "DELETE", group, "");
         api.expect(404, "DELETE", group, "");
+    }
+
+    @Test
+    void theLagIncludesPartitionsWithoutACommit() {
+        api.produce(
+                api.topic("partly-read", 2),
+                "{'partition':0}",
+                "{'partition':1,'timestamp':" + (System.currentTimeMillis() - 3_600_000) + "}",
+                "{'partition':1}");
+        api.post("/groups/partial/reset-offsets", "{'topic':'partly-read','partitions':[0],'to':'latest'}");
+
+        assertThat(each(api.get("/groups?topic=partly-read"), "/lag")).containsExactly("2");
+        assertThat(each(api.get("/groups/partial/offsets"), "/lag")).containsExactly("0", "2");
+        assertThat(api.get("/groups/partial?timeLag=true").get("lagMs").asLong())
+                .isGreaterThanOrEqualTo(3_600_000);
     }
 
     @Test

@@ -59,6 +59,19 @@ class GroupCommandTest extends OnOneNode {
     }
 
     @Test
+    void countsTheRetainedRecordsOfPartitionsWithoutACommit() {
+        run("topic create partly -p 3");
+        command().input("1\n2\n3\n").run("produce partly -p 0");
+        command().input("1\n2\n3\n4\n").run("produce partly -p 1");
+        run("topic trim partly --before 1 --yes");
+        run("group reset-offsets partial -t partly -p 0 --to 2 --yes");
+
+        assertThat(column("partial", "offset")).containsExactly("2", "null", "null");
+        assertThat(column("partial", "lag")).containsExactly("1", "3", "0");
+        assertThat(run("group describe partial")).contains("TOTAL-LAG  4\n");
+    }
+
+    @Test
     void flagsAnOffsetBeyondTheEnd() {
         run("topic create short -p 2");
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap()))) {

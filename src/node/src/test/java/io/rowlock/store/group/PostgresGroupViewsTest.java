@@ -42,6 +42,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the SQL views of groups. */
 @QuarkusTest
@@ -174,7 +176,35 @@ class PostgresGroupViewsTest {
                         orders 0 10 25 15 t
                         orders 1 10 9 0 t
                         orders 2 10 - - f
-                        orders 3 -1 9 - t""");
+                        orders 3 -1 9 9 t""");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPartitionWithoutACommitLagsByAllItsRecords(boolean onlySubscribes) throws Exception {
+        if (onlySubscribes) {
+            write(billing());
+        } else {
+            commit(0, 9);
+        }
+        Wait.result(metadata.reportProgress(IntStream.range(0, 4)
+                .mapToObj(partition -> new PartitionProgress(ORDERS, partition, 0, partition, 10, 0))
+                .toList()));
+
+        assertThat(ask("lag", "v_lag").lines()).containsExactly(onlySubscribes ? "10" : "1", "9", "8", "7");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"billing-of-the-european-shops", "z\u0142oty \ud83d\ude00!"})
+    void aGroupWithOnlyPositionsHasItsCoordinator(String id) throws Exception {
+        TestDatabase.run(
+                dataSource, "INSERT INTO rowlock.consumer_position VALUES ('%s', '%s', 0, 1)".formatted(id, ORDERS));
+
+        assertThat(ask("group_id, phase, committed_offsets, coordinator, group_type", "v_groups"))
+                .isEqualTo(id + " Empty 1 4 classic");
+        assertThat(ask("slot, rowlock.slot_of(group_id, 16384)", "position_only_group"))
+                .isEqualTo(CoordinatorSlots.of(id) + " " + CoordinatorSlots.of(id, 16_384));
+        assertThat(Wait.result(groups.positionOnlyGroups())).containsExactly(id);
     }
 
     @Test

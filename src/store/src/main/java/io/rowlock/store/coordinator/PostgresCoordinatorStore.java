@@ -134,6 +134,11 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
     }
 
     @Override
+    public CompletionStage<Set<String>> positionOnlyGroups() {
+        return others.call(() -> Sql.inAutoCommit(source, PositionRows::groupIds));
+    }
+
+    @Override
     public CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups) {
         return writer.callOnce(() -> {
             WriteValidator.checkGroups(held, groups);

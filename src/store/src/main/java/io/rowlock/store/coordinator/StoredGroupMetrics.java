@@ -39,19 +39,15 @@ public class StoredGroupMetrics {
                 SELECT *, row_number() OVER (ORDER BY lag DESC, group_id, name) AS lag_rank,
                     row_number() OVER (ORDER BY beyond_end DESC, lag DESC, group_id, name) AS beyond_end_rank
                 FROM (
-                    SELECT o.group_id, t.name, sum(greatest(p.high_watermark - o.next_offset - o.completed, 0))::bigint AS lag,
-                        count(*) FILTER (WHERE o.next_offset > p.high_watermark AND o.committed_at < p.valid_at) AS beyond_end
-                    FROM rowlock.coordinator_slot s
-                    JOIN rowlock.consumer_group g USING (slot)
+                    SELECT o.group_id, t.name, sum(o.lag)::bigint AS lag, count(*) FILTER (WHERE o.beyond_end) AS beyond_end
+                    FROM rowlock.v_groups g
                     JOIN (
-                        SELECT group_id, topic_id, partition_index, committed_offset AS next_offset, 0::bigint AS completed, committed_at
-                        FROM rowlock.group_offset
+                        SELECT group_id, topic_id, lag, beyond_end FROM rowlock.group_lag
                         UNION ALL
-                        SELECT group_id, topic_id, partition_index, start_offset, completed_count, updated_at FROM rowlock.share_partition
+                        SELECT group_id, topic_id, lag, beyond_end FROM rowlock.v_share_partitions
                     ) o USING (group_id)
                     JOIN rowlock.topic t USING (topic_id)
-                    JOIN rowlock.reported_end p USING (topic_id, partition_index)
-                    WHERE s.node_id = ? AND o.next_offset >= 0
+                    WHERE g.coordinator = ? AND o.lag IS NOT NULL
                     GROUP BY o.group_id, t.name) AS sums) AS ranked
             WHERE least(lag_rank, beyond_end_rank) <= ?
             ORDER BY lag_rank""";
@@ -67,6 +63,7 @@ public class StoredGroupMetrics {
     private static final String SETTINGS = """
             SET LOCAL statement_timeout = '2s';
             SET LOCAL enable_seqscan = on;
+            SET LOCAL enable_nestloop = off;
             SET LOCAL plan_cache_mode = force_custom_plan""";
 
     /** After a query, the connection is left to others for this many times its duration. */

@@ -76,13 +76,6 @@ public final class PositionRows {
                 FOR UPDATE OF p SKIP LOCKED)
             """;
 
-    private static final String GROUPS_WITHOUT_ROW = """
-            SELECT DISTINCT group_id
-            FROM rowlock.current_position AS p
-            JOIN rowlock.topic USING (topic_id)
-            WHERE NOT EXISTS (SELECT FROM rowlock.consumer_group AS g WHERE g.group_id = p.group_id)
-            """;
-
     private PositionRows() {}
 
     /** Returns a clause that records a reset with {@code values} for each position that joins with {@code source}. */
@@ -122,9 +115,14 @@ public final class PositionRows {
         return sql.update(PURGE);
     }
 
+    /** Returns the ids of the groups that have nothing but positions. */
+    public static Set<String> groupIds(Sql sql) {
+        return new HashSet<>(sql.list("SELECT group_id FROM rowlock.position_only_group", row -> row.getString(1)));
+    }
+
     /** Loads the groups that have nothing but positions, because their consumers assign partitions themselves. */
     static List<GroupSnapshot> loadGroups(Sql sql, Set<Integer> slots) {
-        return sql.list(GROUPS_WITHOUT_ROW, row -> row.getString(1)).stream()
+        return groupIds(sql).stream()
                 .filter(id -> slots.contains(CoordinatorSlots.of(id, slots)))
                 .map(GroupSnapshot::empty)
                 .toList();

@@ -38,7 +38,7 @@ public final class RecordAges {
         Map<TopicPartition, Long> ages = new HashMap<>();
         Map<String, Map<Integer, Offsets.Range>> unread = new TreeMap<>();
         for (GroupDescription.Partition each : partitions) {
-            Long offset = each.offset();
+            Long offset = each.lagStart();
             Long end = each.endOffset();
             if (Objects.equals(each.lag(), 0L)) {
                 ages.put(each.id(), 0L);

@@ -110,25 +110,28 @@ final class GroupLags {
         for (GroupAdmin.Listed listed : groups) {
             GroupDescription group = detailsOf(listed);
             if (group != null) {
-                group.offsets().keySet().stream().filter(this::isSelected).forEach(partitions::add);
+                group.partitionIds().stream()
+                        .filter(group::countsLagIn)
+                        .filter(this::isSelected)
+                        .forEach(partitions::add);
             }
         }
-        Map<TopicPartition, Long> ends = Offsets.ends(call.bestEffort(), partitions);
+        Map<TopicPartition, Offsets.Range> ranges = Offsets.visibleRanges(call.bestEffort(), partitions);
         RecordAges ages = new RecordAges(call);
-        return groups.stream().map(listed -> summary(listed, ends, ages)).toList();
+        return groups.stream().map(listed -> summary(listed, ranges, ages)).toList();
     }
 
-    /** @param ends only of the selected topic, so the lag covers no other */
-    private GroupSummary summary(GroupAdmin.Listed listed, Map<TopicPartition, Long> ends, RecordAges ages) {
+    /** @param ranges only of the selected topic, so the lag covers no other */
+    private GroupSummary summary(GroupAdmin.Listed listed, Map<TopicPartition, Offsets.Range> ranges, RecordAges ages) {
         GroupDescription group = details.get(listed);
         if (group == null) {
             return new GroupSummary(
                     listed.id(), listed.type(), listed.state(), listed.coordinator(), null, null, null, null, null);
         }
-        List<GroupDescription.Partition> committed = group.partitions(ends).stream()
-                .filter(each -> each.offset() != null && isSelected(each.id()))
+        List<GroupDescription.Partition> counted = group.partitions(ranges).stream()
+                .filter(each -> group.countsLagIn(each.id()) && isSelected(each.id()))
                 .toList();
-        Map<TopicPartition, Long> times = timeLag ? ages.of(committed) : Map.of();
+        Map<TopicPartition, Long> times = timeLag ? ages.of(counted) : Map.of();
         return new GroupSummary(
                 listed.id(),
                 listed.type(),
@@ -139,9 +142,9 @@ final class GroupLags {
                         .map(TopicPartition::topic)
                         .distinct()
                         .toList(),
-                committed.stream().allMatch(each -> each.endOffset() != null) ? group.totalLag(ends) : null,
-                group.beyondEnd(ends).size(),
-                timeLag && times.size() == committed.size()
+                counted.stream().allMatch(each -> each.endOffset() != null) ? group.totalLag(ranges) : null,
+                group.beyondEnd(ranges).size(),
+                timeLag && times.size() == counted.size()
                         ? times.values().stream().reduce(0L, Math::max)
                         : null);
     }
@@ -152,9 +155,10 @@ final class GroupLags {
     }
 
     private List<GroupOffset> offsets(GroupDescription group, Set<TopicPartition> shown) {
-        List<GroupDescription.Partition> partitions = group.partitions(Offsets.ends(call.bestEffort(), shown)).stream()
-                .filter(each -> shown.contains(each.id()))
-                .toList();
+        List<GroupDescription.Partition> partitions =
+                group.partitions(Offsets.visibleRanges(call.bestEffort(), shown)).stream()
+                        .filter(each -> shown.contains(each.id()))
+                        .toList();
         Map<TopicPartition, Long> times = timeLag ? new RecordAges(call).of(partitions) : Map.of();
         return partitions.stream()
                 .map(each -> new GroupOffset(

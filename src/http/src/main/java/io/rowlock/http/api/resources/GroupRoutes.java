@@ -42,13 +42,13 @@ public final class GroupRoutes {
             @Schema("The topics with an offset or an assignment.") @Nullable
             List<String> topics,
 
-            @Schema("The sum over the partitions with an offset. Null if an end offset is unknown.") @Nullable
+            @Schema("The sum over all partitions of its topics. Null if an end offset is unknown.") @Nullable
             Long lag,
 
             @Schema("The number of partitions in which the offset is known to be beyond the end offset.") @Nullable
             Integer partitionsBeyondEnd,
 
-            @Schema("The highest lagMs of the partitions with an offset. Absent if one is unknown.")
+            @Schema("The highest lagMs of all partitions of its topics. Absent if one is unknown.")
             @JsonInclude(NON_NULL)
             @Nullable
             Long lagMs) {}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,11 @@ public interface GroupStore {
 
     /** Loads all groups of the slots. Each slot may be read in its own transaction. */
     CompletionStage<List<StoredGroup>> loadGroups(Set<Integer> slots);
+
+    /** Returns the groups of all slots that only {@code rowlock.consume} has written. A store without SQL has none. */
+    default CompletionStage<Set<String>> positionOnlyGroups() {
+        return CompletableFuture.completedFuture(Set.of());
+    }
 
     /** Inserts or updates each group, which may change its type. The list must not contain a group twice. */
     CompletionStage<Set<Integer>> writeGroups(Map<Integer, Long> held, List<? extends GroupWrite> groups);
