@@ -22,15 +22,9 @@ public record ConsumerRecord<K, V>(
         long timestamp,
         @Nullable K key,
         @Nullable V value,
-        Headers headers) implements Headers.OfRecord {
-    public ConsumerRecord(
-            String topic,
-            int partition,
-            long offset,
-            long timestamp,
-            @Nullable K key,
-            @Nullable V value,
-            List<RecordHeader> headers) {
-        this(topic, partition, offset, timestamp, key, value, new Headers(headers));
+        List<RecordHeader> headers) {
+
+    public ConsumerRecord {
+        headers = List.copyOf(headers);
     }
 }

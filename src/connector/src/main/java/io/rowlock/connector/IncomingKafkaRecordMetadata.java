@@ -7,12 +7,13 @@ import io.rowlock.connector.transaction.PartitionLeases.Lease;
 import io.rowlock.protocol.record.TimestampType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Metadata of an incoming message: the topic, partition, offset, key, timestamp and headers of its record. Immutable.
  */
-public final class IncomingKafkaRecordMetadata<K, T> implements Headers.OfMetadata {
+public final class IncomingKafkaRecordMetadata<K, T> {
 
     private final IncomingRecord source;
     private final String channel;
@@ -69,9 +70,8 @@ public final class IncomingKafkaRecordMetadata<K, T> implements Headers.OfMetada
         return source.timestampType();
     }
 
-    @Override
-    public Headers getHeaders() {
-        return new Headers(source.headers());
+    public List<RecordHeader> getHeaders() {
+        return source.headers();
     }
 
     /**

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.AfterEach;
@@ -208,12 +207,7 @@ class ChangeOfConnectorTest {
             IncomingKafkaRecordMetadata<?, ?> metadata = next(application, "p")
                     .getMetadata(IncomingKafkaRecordMetadata.class)
                     .orElseThrow();
-            List<RecordHeader> headers = List.of(
-                    new RecordHeader("tenant", null),
-                    Objects.requireNonNull(metadata.getHeaders().lastHeader("tenant")));
-            ConsumerRecord<String, String> record = new ConsumerRecord<>("topic", 0, 0, 0, null, null, headers);
-            assertThat(record.headers().lastHeader(headers.get(0).key())).isSameAs(headers.get(1));
-            assertThat(record.headers().lastHeader("other")).isNull();
+            assertThat(metadata.getHeaders()).map(RecordHeader::key).containsExactly("tenant");
             assertThat(metadata.getTimestampType().name()).isEqualTo("CREATE_TIME");
             assertThat(new ProducerRecord<>("topic", "p").value()).isEqualTo("p");
         }

@@ -44,7 +44,6 @@ class PublicApiTest {
                         "DeserializationFailureHandler",
                         "Deserializer",
                         "FailureHandler",
-                        "Headers",
                         "IncomingKafkaRecord",
                         "IncomingKafkaRecordBatchMetadata",
                         "IncomingKafkaRecordMetadata",
