@@ -1,6 +1,7 @@
 package io.rowlock.spring;
 
 import io.rowlock.spring.listener.ExactlyOnceRegistry;
+import io.rowlock.spring.listener.GuaranteeLog;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -33,6 +34,11 @@ public final class RowlockAutoConfiguration {
             }
             registry.setBeanClass(ExactlyOnceRegistry.class);
         };
+    }
+
+    @Bean
+    static GuaranteeLog rowlockGuaranteeLog() {
+        return new GuaranteeLog();
     }
 
     /** Lazy, so that an application without an outbox needs no serializers. */

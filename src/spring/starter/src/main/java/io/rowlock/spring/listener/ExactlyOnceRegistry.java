@@ -22,18 +22,22 @@ import org.springframework.util.StringUtils;
 public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
 
     private final BeanFactory beans;
+    private final GuaranteeLog guarantees;
 
-    ExactlyOnceRegistry(BeanFactory beans) {
+    ExactlyOnceRegistry(BeanFactory beans, GuaranteeLog guarantees) {
         this.beans = beans;
+        this.guarantees = guarantees;
     }
 
     @Override
     protected MessageListenerContainer createListenerContainer(
             KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory) {
         ListenerMethods methods = ListenerMethods.of(endpoint);
-        TransactionAttribute transaction = methods.transaction();
+        TransactionAttribute transaction = ListenerMethods.isSwitchedOff(endpoint) ? null : methods.transaction();
         if (transaction == null) {
-            return super.createListenerContainer(endpoint, factory);
+            MessageListenerContainer plain = super.createListenerContainer(endpoint, factory);
+            guarantees.atLeastOnce(endpoint, methods, plain);
+            return plain;
         }
         if (!(factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> containers)) {
             throw methods.rejection("it has retry topics, a share consumer or a custom container factory");
@@ -60,6 +64,7 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         if (container.getCommonErrorHandler() == null) {
             container.setCommonErrorHandler(RetryForever.handler());
         }
+        guarantees.exactlyOnce(endpoint, methods);
         return container;
     }
 

@@ -27,14 +27,13 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 /** The methods of one listener, and the rules that they must meet to be exactly-once. */
 record ListenerMethods(Class<?> type, List<Method> methods) {
 
-    private static final String SWITCH = "rowlock.exactly-once";
+    static final String SWITCH = "rowlock.exactly-once";
+
     private static final TransactionAttributeSource ANNOTATIONS = new AnnotationTransactionAttributeSource(false);
 
-    /** The list is empty for a listener that is switched off, or that does not come from an annotation. */
+    /** The list is empty for a listener that does not come from an annotation. */
     static ListenerMethods of(KafkaListenerEndpoint endpoint) {
-        Properties properties = endpoint.getConsumerProperties();
-        if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> annotated)
-                || (properties != null && "false".equals(properties.getProperty(SWITCH)))) {
+        if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> annotated)) {
             return new ListenerMethods(Object.class, List.of());
         }
         return new ListenerMethods(
@@ -42,6 +41,26 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
                 annotated instanceof MultiMethodKafkaListenerEndpoint<?, ?> handlers
                         ? handlers.getMethods()
                         : List.of(annotated.getMethod()));
+    }
+
+    static boolean isSwitchedOff(KafkaListenerEndpoint endpoint) {
+        Properties properties = endpoint.getConsumerProperties();
+        return properties != null && "false".equals(properties.getProperty(SWITCH));
+    }
+
+    String name() {
+        return type.getName() + "." + methods.get(0).getName();
+    }
+
+    /** Whether the current thread is inside one of the methods. */
+    boolean isOnTheStack() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(frames -> frames.anyMatch(this::declares));
+    }
+
+    private boolean declares(StackWalker.StackFrame frame) {
+        return frame.getDeclaringClass().isAssignableFrom(type)
+                && methods.stream().anyMatch(method -> method.getName().equals(frame.getMethodName())
+                        && Arrays.equals(method.getParameterTypes(), frame.getMethodType().parameterArray()));
     }
 
     /** Returns the transaction of the methods, or null if they have none. Throws if they cannot be exactly-once. */
@@ -110,9 +129,7 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
     }
 
     IllegalStateException rejection(String reason) {
-        return new IllegalStateException("Listener " + type.getName() + "."
-                + methods.get(0).getName()
-                + " cannot be exactly-once: " + reason + ". For at-least-once delivery, add properties = \"" + SWITCH
+        return new IllegalStateException("Listener " + name() + " cannot be exactly-once: " + reason + ". For at-least-once delivery, add properties = \"" + SWITCH
                 + "=false\" to its @KafkaListener");
     }
 }

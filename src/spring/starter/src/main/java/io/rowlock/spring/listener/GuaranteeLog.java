@@ -1,0 +1,86 @@
+package io.rowlock.spring.listener;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.sql.DataSource;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.kafka.config.KafkaListenerEndpoint;
+import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.MessageListenerContainer;
+import org.springframework.kafka.support.KafkaUtils;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Logs each listener's guarantee, and warns once of an at-least-once listener that starts a database transaction. It observes the
+ * transaction managers, so the containers of such listeners stay as Spring creates them. Thread-safe.
+ */
+public final class GuaranteeLog implements BeanPostProcessor {
+
+    private static final Log LOG = LogFactory.getLog(GuaranteeLog.class);
+
+    private record Watched(String name, ListenerMethods methods, MessageListenerContainer container) {}
+
+    private final Set<Watched> watched = ConcurrentHashMap.newKeySet();
+
+    void exactlyOnce(KafkaListenerEndpoint endpoint, ListenerMethods methods) {
+        LOG.info(name(endpoint, methods) + " is exactly-once: its position commits with its SQL");
+    }
+
+    void atLeastOnce(KafkaListenerEndpoint endpoint, ListenerMethods methods, MessageListenerContainer container) {
+        String name = name(endpoint, methods);
+        if (ListenerMethods.isSwitchedOff(endpoint)) {
+            LOG.info(name + " is at-least-once: it has " + ListenerMethods.SWITCH + "=false");
+            return;
+        }
+        LOG.info(name + " is at-least-once: it has no @Transactional");
+        // Only these containers mark their threads with the group.
+        if (container instanceof AbstractMessageListenerContainer && !methods.methods().isEmpty()) {
+            watched.add(new Watched(name, methods, container));
+        }
+    }
+
+    private static String name(KafkaListenerEndpoint endpoint, ListenerMethods methods) {
+        return "Listener " + (methods.methods().isEmpty() ? endpoint.getId() : methods.name() + " (" + endpoint.getId() + ")");
+    }
+
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String beanName) {
+        if (bean instanceof AbstractPlatformTransactionManager manager) {
+            // The application may have set an immutable list.
+            List<TransactionExecutionListener> listeners = new ArrayList<>(manager.getTransactionExecutionListeners());
+            listeners.add(new TransactionExecutionListener() {
+                @Override
+                public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+                    if (failure == null && !transaction.isReadOnly()) {
+                        warnOfCallingListener();
+                    }
+                }
+            });
+            manager.setTransactionExecutionListeners(listeners);
+        }
+        return bean;
+    }
+
+    private void warnOfCallingListener() {
+        String group = KafkaUtils.getConsumerGroupId();
+        if (group == null || TransactionSynchronizationManager.getResourceMap().keySet().stream().noneMatch(DataSource.class::isInstance)) {
+            return;
+        }
+        for (Watched listener : List.copyOf(watched)) {
+            if (group.equals(listener.container().getGroupId()) && listener.methods().isOnTheStack() && watched.remove(listener)) {
+                LOG.warn(listener.name() + " starts a database transaction, but is not exactly-once."
+                        + " After a crash or a rebalance, its SQL and its outbox records can repeat."
+                        + " Put @Transactional on the listener's own method. To accept repeats, add properties = \""
+                        + ListenerMethods.SWITCH + "=false\" to its @KafkaListener");
+            }
+        }
+    }
+}
