@@ -34,21 +34,23 @@ final class ExactlyOnceListener implements InvocationHandler {
 
     private final Object listener;
     private final PositionStore store;
+    private final boolean splitsBatches;
     private final AtomicBoolean hasReportedSkipping = new AtomicBoolean();
 
-    private ExactlyOnceListener(Object listener, PositionStore store) {
+    private ExactlyOnceListener(Object listener, PositionStore store, boolean splitsBatches) {
         this.listener = listener;
         this.store = store;
+        this.splitsBatches = splitsBatches;
     }
 
     /** The container decides by a listener's interfaces how it calls it, so the result has the same ones. */
-    static Object around(Object listener, PositionStore store) {
+    static Object around(Object listener, PositionStore store, boolean splitsBatches) {
         Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
         interfaces.add(DelegatingMessageListener.class);
         return Proxy.newProxyInstance(
                 listener.getClass().getClassLoader(),
                 interfaces.toArray(Class<?>[]::new),
-                new ExactlyOnceListener(listener, store));
+                new ExactlyOnceListener(listener, store, splitsBatches));
     }
 
     @Override
@@ -67,7 +69,26 @@ final class ExactlyOnceListener implements InvocationHandler {
     /** @param arguments the record or batch, the acknowledgment, and the consumer */
     private void deliver(Method onMessage, Object[] arguments) {
         GroupPositions positions = PositionedConsumer.positionsOf(arguments[2]);
-        Map<TopicPartition, List<ConsumerRecord<Object, Object>>> records = current(positions, arguments[0]);
+        List<ConsumerRecord<Object, Object>> batch = asList(arguments[0]);
+        try {
+            process(onMessage, arguments, batch);
+        } catch (RuntimeException e) {
+            if (!splitsBatches || batch.size() == 1) {
+                throw forWholeBatch(e);
+            }
+            LOG.warn("A batch of " + batch.size() + " records of group " + positions.group() + " failed, and is retried in parts", e);
+            FailedBatch.processUntilBadRecord(batch, part -> process(onMessage, arguments, part)).ifPresent(bad -> {
+                positions.isolate(bad);
+                // The container commits the whole batch next, which must not pass the unprocessed records.
+                positions.reload(batch);
+            });
+        }
+    }
+
+    /** Processes records in one transaction. Throws only if they may be at fault. */
+    private void process(Method onMessage, Object[] arguments, List<ConsumerRecord<Object, Object>> batch) {
+        GroupPositions positions = PositionedConsumer.positionsOf(arguments[2]);
+        Map<TopicPartition, List<ConsumerRecord<Object, Object>>> records = current(positions, batch);
         if (records.isEmpty()) {
             return;
         }
@@ -99,7 +120,7 @@ final class ExactlyOnceListener implements InvocationHandler {
             // If the rollback fails too, Spring throws that failure instead of the method's.
             boolean rollbackFailed = thrown.get() != null && !e.equals(thrown.get());
             if (wasCalled.get() && !rollbackFailed && !isConnectionLoss(e)) {
-                throw forWholeBatch(e);
+                throw e;
             }
             // The record is not at fault, so the error handler must not count this attempt and skip it.
             positions.rewind(records.keySet(), e);
@@ -108,14 +129,21 @@ final class ExactlyOnceListener implements InvocationHandler {
         records.forEach((id, some) -> notePassed(positions, id, some.get(some.size() - 1), advanced.contains(id)));
     }
 
-    /** Returns the records that were fetched since their position was loaded, in lock order. */
     @SuppressWarnings("unchecked")
-    private static Map<TopicPartition, List<ConsumerRecord<Object, Object>>> current(
-            GroupPositions positions, Object data) {
-        Map<TopicPartition, List<ConsumerRecord<Object, Object>>> current = new TreeMap<>(GroupPositions.LOCK_ORDER);
+    private static List<ConsumerRecord<Object, Object>> asList(Object data) {
+        List<ConsumerRecord<Object, Object>> records = new ArrayList<>();
         for (Object each : data instanceof Iterable<?> batch ? batch : List.of(data)) {
-            ConsumerRecord<Object, Object> record = (ConsumerRecord<Object, Object>) each;
-            TopicPartition id = new TopicPartition(record.topic(), record.partition());
+            records.add((ConsumerRecord<Object, Object>) each);
+        }
+        return records;
+    }
+
+    /** Returns the records that were fetched since their position was loaded, in lock order. */
+    private static Map<TopicPartition, List<ConsumerRecord<Object, Object>>> current(
+            GroupPositions positions, List<ConsumerRecord<Object, Object>> batch) {
+        Map<TopicPartition, List<ConsumerRecord<Object, Object>>> current = new TreeMap<>(GroupPositions.LOCK_ORDER);
+        for (ConsumerRecord<Object, Object> record : batch) {
+            TopicPartition id = GroupPositions.partitionOf(record);
             PartitionPosition partition = positions.loaded(id);
             if (partition != null && partition.wasFetched(record.offset())) {
                 current.computeIfAbsent(id, any -> new ArrayList<>()).add(record);

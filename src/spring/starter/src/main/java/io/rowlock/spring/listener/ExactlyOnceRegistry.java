@@ -59,9 +59,11 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         // This would keep records across a rewind. An error handler could then seek behind one, beyond the position.
         properties.setPauseImmediate(false);
         properties.setAssignmentCommitOption(ContainerProperties.AssignmentCommitOption.NEVER);
+        // The default handler never gives up on a record, so it can retry a batch as a whole.
+        boolean hasOwnHandler = container.getCommonErrorHandler() != null;
         properties.setMessageListener(
-                ExactlyOnceListener.around(Objects.requireNonNull(properties.getMessageListener()), store));
-        if (container.getCommonErrorHandler() == null) {
+                ExactlyOnceListener.around(Objects.requireNonNull(properties.getMessageListener()), store, hasOwnHandler));
+        if (!hasOwnHandler) {
             container.setCommonErrorHandler(RetryForever.handler());
         }
         guarantees.exactlyOnce(endpoint, methods);

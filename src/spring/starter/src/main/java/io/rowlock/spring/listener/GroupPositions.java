@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
@@ -147,6 +148,25 @@ final class GroupPositions {
         LOG.warn("Group " + group + " reads " + ids + " again from the stored positions: "
                 + NestedExceptionUtils.getMostSpecificCause(cause));
         ids.forEach(id -> Objects.requireNonNull(partitions.get(id)).rewind());
+    }
+
+    /** Makes a record a batch of its own when it is fetched again, so that the error handler receives no other record with it. */
+    void isolate(ConsumerRecord<?, ?> record) {
+        Objects.requireNonNull(partitions.get(partitionOf(record))).isolate(record.offset());
+    }
+
+    /** Reads the partitions of a batch again from their stored positions, without a backoff. */
+    void reload(List<? extends ConsumerRecord<?, ?>> records) {
+        for (ConsumerRecord<?, ?> record : records) {
+            PartitionPosition partition = loaded(partitionOf(record));
+            if (partition != null) {
+                partition.unload();
+            }
+        }
+    }
+
+    static TopicPartition partitionOf(ConsumerRecord<?, ?> record) {
+        return new TopicPartition(record.topic(), record.partition());
     }
 
     /** Advances the positions past records that the error handler has recovered or an interceptor has dropped. */

@@ -17,6 +17,7 @@ final class PartitionPosition {
 
     private @Nullable OffsetAndMetadata mirrored;
     private long lastFetched = NONE;
+    private long isolated = NONE;
     private int failures;
     private long loadAtNanos = System.nanoTime();
 
@@ -61,10 +62,23 @@ final class PartitionPosition {
         return true;
     }
 
-    /** Discards the fetched records. The position is loaded again after a backoff. */
-    void rewind() {
+    void isolate(long offset) {
+        isolated = offset;
+    }
+
+    boolean isIsolated(long offset) {
+        return offset == isolated;
+    }
+
+    /** Discards the fetched records. The position is loaded again before the next poll. */
+    void unload() {
         position = null;
         lastFetched = NONE;
+    }
+
+    /** Discards the fetched records. The position is loaded again after a backoff. */
+    void rewind() {
+        unload();
         long delay = Math.min(BACKOFF_MAX_MILLIS, BACKOFF_MIN_MILLIS << Math.min(failures++, 16));
         loadAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay);
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -118,11 +119,37 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
                 // back.
                 positions.rewind(List.of(id), new IllegalStateException("The container dropped unprocessed records"));
             } else {
-                partition.fetched(records.get(records.size() - 1).offset());
                 admitted.put(id, records);
             }
         }
-        return admitted.size() == fetched.partitions().size() ? fetched : new ConsumerRecords<>(admitted, Map.of());
+        Map<TopicPartition, List<ConsumerRecord<K, V>>> batch = upToIsolatedRecord(admitted);
+        admitted.forEach((id, records) -> take(id, records, batch.getOrDefault(id, List.of()).size()));
+        return batch.values().stream().mapToInt(List::size).sum() == fetched.count() ? fetched : new ConsumerRecords<>(batch, Map.of());
+    }
+
+    /** Returns an isolated record alone, or first the records before it. Without such a record, returns all. */
+    private Map<TopicPartition, List<ConsumerRecord<K, V>>> upToIsolatedRecord(Map<TopicPartition, List<ConsumerRecord<K, V>>> all) {
+        for (Map.Entry<TopicPartition, List<ConsumerRecord<K, V>>> each : all.entrySet()) {
+            PartitionPosition partition = Objects.requireNonNull(positions.loaded(each.getKey()));
+            List<ConsumerRecord<K, V>> records = each.getValue();
+            for (int i = 0; i < records.size(); i++) {
+                if (partition.isIsolated(records.get(i).offset())) {
+                    return Map.of(each.getKey(), records.subList(0, Math.max(1, i)));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** Notes that the container receives the first {@code count} records, and seeks back to the others. */
+    private void take(TopicPartition id, List<ConsumerRecord<K, V>> records, int count) {
+        if (count > 0) {
+            Objects.requireNonNull(positions.loaded(id)).fetched(records.get(count - 1).offset());
+        }
+        if (count < records.size()) {
+            ConsumerRecord<K, V> next = records.get(count);
+            consumer.seek(id, PositionStore.position(next.offset(), next.leaderEpoch().orElse(-1)));
+        }
     }
 
     private final class Assignments implements ConsumerRebalanceListener {

@@ -68,6 +68,31 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
+    void onlyTheBadRecordsOfABatchBecomeDeadLetters() {
+        send("split", "first always fails", "hides an error", "a", "b", "always fails", "fails twice", "disconnects", "z", "last always fails");
+        container("split").start();
+
+        assertBookedOnce("split", 9, "a", "b", "fails twice", "disconnects", "z");
+        assertThat(TestApplication.readUntil(broker, "split-dlt", "split last always fails"::equals))
+                .extracting(ConsumerRecord::value)
+                .containsExactly("split first always fails", "split hides an error", "split always fails", "split last always fails");
+    }
+
+    @Test
+    void badRecordDoesNotAffectTheOtherPartitionsOfItsBatch() {
+        List<String> topics = List.of("left", "right");
+        topics.forEach(topic -> send(topic, "a", "always fails", "b", "z", "last always fails"));
+        container("wide").start();
+
+        for (String topic : topics) {
+            assertThat(TestApplication.readUntil(broker, topic + "-dlt", (topic + " last always fails")::equals))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly(topic + " always fails", topic + " last always fails");
+            assertEffects(topic, "a", "b", "z");
+        }
+    }
+
+    @Test
     void recordsThatAFailedErrorHandlerLeftBehindAreReadAgain() {
         send("careless", "fails twice");
         Wait.until("the first attempt", () -> Listeners.ATTEMPTS.containsKey("careless fails twice"));
@@ -185,10 +210,14 @@ class ExactlyOnceListenerTest {
     }
 
     private void assertBookedOnce(String id, long position, String... values) {
-        List<String> expected =
-                List.of(values).stream().map(value -> id + " " + value).toList();
         awaitCommitted(id, position);
         assertThat(position(id)).containsExactly(position);
+        assertEffects(id, values);
+    }
+
+    private void assertEffects(String id, String... values) {
+        List<String> expected =
+                List.of(values).stream().map(value -> id + " " + value).toList();
         assertThat(jdbc.queryForList(
                         "SELECT value FROM booked WHERE value LIKE ? ORDER BY id", String.class, id + " %"))
                 .isEqualTo(expected);

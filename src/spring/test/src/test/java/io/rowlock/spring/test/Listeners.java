@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaHandler;
@@ -43,12 +45,22 @@ class Listeners {
     }
 
     @KafkaListener(id = "batch", topics = "batch", batch = "true")
+    @KafkaListener(id = "split", topics = "split", batch = "true", containerFactory = "deadLetters", autoStartup = "false")
     @Transactional
     public void many(List<String> values) {
         for (int i = 0; i < values.size(); i++) {
             if (!book(values.get(i))) {
                 throw new BatchListenerFailedException("Failure for " + values.get(i), i);
             }
+        }
+    }
+
+    /** Its exception does not name the bad record. */
+    @KafkaListener(id = "wide", topics = {"left", "right"}, batch = "true", containerFactory = "deadLetters", autoStartup = "false")
+    @Transactional
+    public void manyPartitions(ConsumerRecords<String, String> records) throws IOException {
+        for (ConsumerRecord<String, String> record : records) {
+            one(record.value());
         }
     }
 
