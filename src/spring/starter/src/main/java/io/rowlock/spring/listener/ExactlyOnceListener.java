@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -168,10 +169,11 @@ final class ExactlyOnceListener implements InvocationHandler {
     private boolean advance(GroupPositions positions, TopicPartition id, List<ConsumerRecord<Object, Object>> records) {
         ConsumerRecord<?, ?> first = records.get(0);
         ConsumerRecord<?, ?> last = records.get(records.size() - 1);
-        long expected = Objects.requireNonNull(positions.loaded(id)).offset();
-        boolean isNew = store.consume(positions.group(), id, first.offset(), expected, epoch(first));
+        PartitionPosition partition = Objects.requireNonNull(positions.loaded(id));
+        UUID topicId = partition.topicId();
+        boolean isNew = store.consume(positions.group(), id, topicId, first.offset(), partition.offset(), epoch(first));
         if (records.size() > 1
-                && store.consume(positions.group(), id, last.offset(), first.offset() + 1, epoch(last)) != isNew) {
+                && store.consume(positions.group(), id, topicId, last.offset(), first.offset() + 1, epoch(last)) != isNew) {
             throw new IllegalStateException("Another consumer has processed a part of the batch");
         }
         return isNew;

@@ -32,13 +32,15 @@ final class GroupPositions {
 
     private final Consumer<?, ?> consumer;
     private final PositionStore store;
+    private final TopicIds topicIds;
     private final String group;
     private final NavigableMap<TopicPartition, PartitionPosition> partitions = new TreeMap<>(LOCK_ORDER);
     private boolean isMirrored;
 
-    GroupPositions(Consumer<?, ?> consumer, PositionStore store) {
+    GroupPositions(Consumer<?, ?> consumer, PositionStore store, TopicIds topicIds) {
         this.consumer = consumer;
         this.store = store;
+        this.topicIds = topicIds;
         this.group = consumer.groupMetadata().groupId();
     }
 
@@ -90,7 +92,7 @@ final class GroupPositions {
             starts(due).forEach((id, start) -> {
                 // The offset's leader epoch lets the consumer detect a truncation.
                 consumer.seek(id, start);
-                Objects.requireNonNull(partitions.get(id)).loaded(start);
+                Objects.requireNonNull(partitions.get(id)).loaded(start, topicIds.of(id));
             });
         } catch (WakeupException | InterruptException e) {
             throw e;
@@ -110,6 +112,7 @@ final class GroupPositions {
             return isApplicationDatabase;
         });
         Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(ids));
+        topicIds.refresh(ids);
         Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
         Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>();
         for (TopicPartition id : ids) {
@@ -133,7 +136,7 @@ final class GroupPositions {
         if (stored != null && (committed == null || committed.metadata().equals(PositionStore.TAG))) {
             return stored.position();
         }
-        long offset = committed == null ? consumer.position(id) : committed.offset();
+        long offset = committed == null ? firstOffset(id) : committed.offset();
         if (isMirrored) {
             store.inTransaction(() -> {
                 store.reset(group, id, offset, stored == null ? 0 : stored.version());
@@ -143,10 +146,42 @@ final class GroupPositions {
         return PositionStore.position(offset, -1);
     }
 
+    private long firstOffset(TopicPartition id) {
+        if (isRecreated(id)) {
+            // The consumer's own position still belongs to the former topic.
+            consumer.seekToBeginning(List.of(id));
+        }
+        return consumer.position(id);
+    }
+
+    private boolean isRecreated(TopicPartition id) {
+        return Objects.requireNonNull(partitions.get(id)).wasLoadedForAnotherTopic(topicIds.of(id));
+    }
+
+    /** Rewinds the partitions whose fetched records may belong to another topic than their loaded position. Never throws. */
+    void checkTopicIds(Set<TopicPartition> fetched) {
+        List<TopicPartition> ids = fetched.stream().filter(id -> loaded(id) != null).toList();
+        try {
+            topicIds.refreshIfMetadataChanged(ids);
+        } catch (RuntimeException e) {
+            rewind(ids, e);
+            return;
+        }
+        List<TopicPartition> recreated = ids.stream().filter(this::isRecreated).toList();
+        if (!recreated.isEmpty()) {
+            rewind(recreated, new IllegalStateException("The topic has a new id"));
+        }
+    }
+
     /** Reads partitions again from their stored positions, after a backoff. */
     void rewind(Collection<TopicPartition> ids, RuntimeException cause) {
-        LOG.warn("Group " + group + " reads " + ids + " again from the stored positions: "
-                + NestedExceptionUtils.getMostSpecificCause(cause));
+        Throwable rootCause = NestedExceptionUtils.getMostSpecificCause(cause);
+        if (PositionStore.isOtherTopic(rootCause)) {
+            LOG.error("Group " + group + " cannot continue in " + ids + ". Reset its offsets if the topic was re-created,"
+                    + " or call rowlock.move_positions if it was promoted: " + rootCause);
+        } else {
+            LOG.warn("Group " + group + " reads " + ids + " again from the stored positions: " + rootCause);
+        }
         ids.forEach(id -> Objects.requireNonNull(partitions.get(id)).rewind());
     }
 
@@ -182,7 +217,7 @@ final class GroupPositions {
                 partition.passed(
                         last,
                         epoch,
-                        store.inTransaction(() -> store.consume(group, id, last, partition.offset(), epoch)));
+                        store.inTransaction(() -> store.consume(group, id, partition.topicId(), last, partition.offset(), epoch)));
             } catch (RuntimeException e) {
                 rewind(List.of(id), e);
             }

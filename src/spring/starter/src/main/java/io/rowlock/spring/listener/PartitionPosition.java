@@ -1,5 +1,7 @@
 package io.rowlock.spring.listener;
 
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,9 @@ final class PartitionPosition {
 
     /** The stored position is at least this. Null until it is loaded, and after a rewind. */
     private @Nullable OffsetAndMetadata position;
+
+    /** The topic's id at the last load. A rewind keeps it. */
+    private @Nullable UUID topicId;
 
     private @Nullable OffsetAndMetadata mirrored;
     private long lastFetched = NONE;
@@ -33,7 +38,16 @@ final class PartitionPosition {
         return Math.max(0, loadAtNanos - System.nanoTime());
     }
 
-    void loaded(OffsetAndMetadata start) {
+    UUID topicId() {
+        return Objects.requireNonNull(topicId);
+    }
+
+    boolean wasLoadedForAnotherTopic(UUID currentTopicId) {
+        return topicId != null && !topicId.equals(currentTopicId);
+    }
+
+    void loaded(OffsetAndMetadata start, UUID currentTopicId) {
+        topicId = currentTopicId;
         position = start;
         mirrored = start;
     }

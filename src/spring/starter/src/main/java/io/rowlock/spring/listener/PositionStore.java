@@ -1,7 +1,9 @@
 package io.rowlock.spring.listener;
 
+import java.sql.SQLException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.apache.commons.logging.Log;
@@ -79,16 +81,22 @@ final class PositionStore {
     }
 
     /** Returns false if the record was already processed. */
-    boolean consume(String group, TopicPartition id, long offset, long expected, int leaderEpoch) {
+    boolean consume(String group, TopicPartition id, UUID topicId, long offset, long expected, int leaderEpoch) {
         // After a truncation the consumer continues below its former position.
         return test(
-                "SELECT rowlock.consume(?, ?, ?, ?, ?, NULL, ?)",
+                "SELECT rowlock.consume(?, ?, ?, ?, ?, ?::uuid, ?)",
                 group,
                 id.topic(),
                 id.partition(),
                 offset,
                 Math.min(expected, offset),
+                topicId.toString(),
                 leaderEpoch);
+    }
+
+    /** Whether {@link #consume} has failed because the position belongs to another topic id. */
+    static boolean isOtherTopic(Throwable rootCause) {
+        return rootCause instanceof SQLException sql && "RL002".equals(sql.getSQLState());
     }
 
     Optional<Stored> read(String group, TopicPartition id) {

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -20,6 +21,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.util.CollectionUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -30,14 +32,16 @@ import org.springframework.util.ReflectionUtils;
 final class PositionedConsumer<K, V> implements InvocationHandler {
 
     private final Consumer<K, V> consumer;
+    private final TopicIds topicIds;
     private final GroupPositions positions;
 
     /** The partitions that are paused during a poll, because they wait for their position. The container does not see this. */
     private final Set<TopicPartition> held = new HashSet<>();
 
-    private PositionedConsumer(Consumer<K, V> consumer, PositionStore store) {
+    private PositionedConsumer(Consumer<K, V> consumer, PositionStore store, Map<String, Object> settings) {
         this.consumer = consumer;
-        this.positions = new GroupPositions(consumer, store);
+        this.topicIds = new TopicIds(consumer, settings);
+        this.positions = new GroupPositions(consumer, store, topicIds);
     }
 
     @SuppressWarnings("unchecked")
@@ -45,9 +49,18 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
         return proxy(ConsumerFactory.class, (proxy, method, arguments) -> {
             Object result = ReflectionUtils.invokeMethod(method, factory, arguments);
             return result instanceof Consumer<?, ?> created
-                    ? proxy(Consumer.class, new PositionedConsumer<>(created, store))
+                    ? proxy(Consumer.class, new PositionedConsumer<>(created, store, settings(factory, arguments)))
                     : result;
         });
+    }
+
+    /** A listener's own properties, which the container passes to {@code createConsumer}, can name another cluster or user. */
+    private static Map<String, Object> settings(ConsumerFactory<?, ?> factory, Object @Nullable [] arguments) {
+        Map<String, Object> settings = new HashMap<>(factory.getConfigurationProperties());
+        if (arguments != null && arguments[arguments.length - 1] instanceof Properties overrides) {
+            CollectionUtils.mergePropertiesIntoMap(overrides, settings);
+        }
+        return settings;
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {
@@ -77,6 +90,7 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
                 throw new UnsupportedOperationException(
                         "An exactly-once listener cannot commit offsets. Its transaction advances the position");
             case "subscribe" -> arguments[1] = new Assignments((ConsumerRebalanceListener) arguments[1]);
+            case "close" -> topicIds.close();
             case "equals" -> {
                 return arguments[0] != null
                         && Proxy.isProxyClass(arguments[0].getClass())
@@ -88,7 +102,7 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
     }
 
     /**
-     * Everything that can block or fail runs before the fetch. An exception after it would drop the fetched records, and the next poll
+     * Everything that can throw runs before the fetch. An exception after it would drop the fetched records, and the next poll
      * would continue behind them.
      */
     private ConsumerRecords<K, V> poll(Duration timeout) {
@@ -108,6 +122,7 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
 
     /** Drops the records of partitions that were assigned during the poll, and records that follow unprocessed ones. */
     private ConsumerRecords<K, V> admit(ConsumerRecords<K, V> fetched) {
+        positions.checkTopicIds(fetched.partitions());
         Map<TopicPartition, List<ConsumerRecord<K, V>>> admitted = new HashMap<>();
         for (TopicPartition id : fetched.partitions()) {
             List<ConsumerRecord<K, V>> records = fetched.records(id);

@@ -7,17 +7,28 @@ import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.event.ConsumerPausedEvent;
 import org.springframework.kafka.listener.MessageListenerContainer;
 
 @SpringBootTest
@@ -169,6 +180,49 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
+    void topicThatIsRecreatedUnderARunningConsumerWaitsForAReset(@Autowired CapturedLog log, @Autowired ConfigurableApplicationContext context) throws Exception {
+        broker.createTopic("recreated", 1);
+        sendWithNewProducer("recreated", "old");
+        container("recreated").start();
+        awaitCommitted("recreated", 1);
+        recreateBetweenTwoPolls(context, "recreated", "a", "b", "z");
+
+        Wait.until("the error", () -> !log.linesWith("ERROR Group recreated cannot continue").isEmpty());
+        assertThat(Listeners.ATTEMPTS).doesNotContainKeys("recreated a", "recreated b", "recreated z");
+
+        jdbc.execute("SELECT rowlock.reset_position('recreated', 'recreated', 0, 0)");
+        assertBookedOnce("recreated", 3, "old", "a", "b", "z");
+    }
+
+    /** The cluster's database deletes a position with its topic. */
+    @Test
+    void recreatedTopicWithoutAPositionIsReadFromItsStart(@Autowired ConfigurableApplicationContext context) throws Exception {
+        broker.createTopic("replaced", 1);
+        sendWithNewProducer("replaced", "old");
+        container("replaced").start();
+        awaitCommitted("replaced", 1);
+        jdbc.execute("DELETE FROM rowlock.consumer_position WHERE group_id = 'replaced'");
+
+        recreateBetweenTwoPolls(context, "replaced", "a", "b", "z");
+
+        assertBookedOnce("replaced", 3, "old", "a", "b", "z");
+    }
+
+    @Test
+    void positionOfAnotherClustersTopicWaitsUntilItIsMoved(@Autowired CapturedLog log) throws Exception {
+        jdbc.execute("SELECT rowlock.consume('promoted', 'promoted', 0, 1, topic_id => gen_random_uuid())");
+        send("promoted", "copied", "a", "z");
+        container("promoted").start();
+
+        Wait.until("the error", () -> !log.linesWith("ERROR Group promoted cannot continue").isEmpty());
+        assertThat(position("promoted")).containsExactly(2L);
+
+        Uuid id = admin.describeTopics(List.of("promoted")).allTopicNames().get().values().iterator().next().topicId();
+        jdbc.queryForList("SELECT * FROM rowlock.move_positions('promoted', ?, '{1}')", new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+        assertBookedOnce("promoted", 3, "a", "z");
+    }
+
+    @Test
     void otherListenersOfTheSameFactoryCommitOffsetsAsUsual() {
         for (String id : List.of("plain", "off")) {
             send(id, "z");
@@ -184,6 +238,39 @@ class ExactlyOnceListenerTest {
     private void send(String topic, String... values) {
         for (String value : values) {
             kafka.send(topic, topic + " " + value).join();
+        }
+    }
+
+    /** Blocks the consumer's thread meanwhile. It would otherwise notice the deletion, and load its position after a rebalance. */
+    private void recreateBetweenTwoPolls(ConfigurableApplicationContext context, String id, String... values) throws Exception {
+        AtomicBoolean isBlocked = new AtomicBoolean();
+        CompletableFuture<Boolean> recreated = new CompletableFuture<>();
+        ApplicationListener<ApplicationEvent> blocker = event -> {
+            if (event instanceof ConsumerPausedEvent paused && paused.getPartitions().contains(new TopicPartition(id, 0))) {
+                isBlocked.set(true);
+                recreated.join();
+            }
+        };
+        context.addApplicationListener(blocker);
+        try {
+            container(id).pause();
+            Wait.until("the consumer is blocked", isBlocked::get);
+            admin.deleteTopics(List.of(id)).all().get();
+            broker.createTopic(id, 1);
+            sendWithNewProducer(id, values);
+        } finally {
+            context.removeApplicationListener(blocker);
+            container(id).resume();
+            recreated.complete(true);
+        }
+    }
+
+    /** The shared producer could create a deleted topic again when it updates its metadata. */
+    private void sendWithNewProducer(String topic, String... values) throws Exception {
+        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.clientProperties(), new StringSerializer(), new StringSerializer())) {
+            for (String value : values) {
+                producer.send(new ProducerRecord<>(topic, topic + " " + value)).get();
+            }
         }
     }
 

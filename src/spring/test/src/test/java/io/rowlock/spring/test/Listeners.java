@@ -33,6 +33,9 @@ class Listeners {
 
     @KafkaListener(id = "retry", topics = "retry")
     @KafkaListener(id = "reset", topics = "reset")
+    @KafkaListener(id = "recreated", topics = "recreated", properties = "allow.auto.create.topics=false", autoStartup = "false")
+    @KafkaListener(id = "replaced", topics = "replaced", properties = "allow.auto.create.topics=false", autoStartup = "false")
+    @KafkaListener(id = "promoted", topics = "promoted", autoStartup = "false")
     @KafkaListener(id = "overtaken", topics = "overtaken")
     @KafkaListener(id = "dead", topics = "dead", containerFactory = "deadLetters")
     @KafkaListener(id = "careless", topics = "careless", containerFactory = "careless")
