@@ -1,6 +1,9 @@
 package io.rowlock.spring;
 
+import io.micrometer.observation.ObservationRegistry;
 import java.sql.Types;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
@@ -11,27 +14,36 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.Headers;
-import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.Serializer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.support.micrometer.KafkaRecordSenderContext;
+import org.springframework.kafka.support.micrometer.KafkaTemplateObservation;
+import org.springframework.kafka.support.micrometer.KafkaTemplateObservation.DefaultKafkaTemplateObservationConvention;
+import org.springframework.kafka.support.micrometer.KafkaTemplateObservationConvention;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Writes records in the current database transaction, with {@code rowlock.produce}. A record reaches its topic once if the transaction
+ * Writes records in the current database transaction, at once or for a due time. A record reaches its topic once if the transaction
  * commits, and never otherwise. Thread-safe.
  */
 public final class OutboxTemplate<K, V> {
 
     private static final String PRODUCE = "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::jsonb, ?::integer)";
 
+    /** Named arguments give the record's parameters the positions that they have in {@link #PRODUCE}. */
+    private static final String SCHEDULE = "SELECT rowlock.schedule(topic => ?::text, key => ?::bytea, value => ?::bytea,"
+            + " headers => ?::jsonb, partition => ?::integer, id => ?::text, due => ?::timestamptz)";
+
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
     private final Serializer<K> keys;
     private final Serializer<V> values;
+    private final ObservationRegistry observations;
+    private final @Nullable KafkaTemplateObservationConvention convention;
 
     /** Uses the serializers of a producer factory. */
     public OutboxTemplate(DataSource dataSource, ProducerFactory<K, V> producers) {
@@ -43,10 +55,25 @@ public final class OutboxTemplate<K, V> {
 
     /** Uses serializers that are already configured. */
     public OutboxTemplate(DataSource dataSource, Serializer<K> keys, Serializer<V> values) {
+        this(dataSource, keys, values, ObservationRegistry.NOOP, null);
+    }
+
+    private OutboxTemplate(DataSource dataSource, Serializer<K> keys, Serializer<V> values, ObservationRegistry observations, @Nullable KafkaTemplateObservationConvention convention) {
         this.dataSource = dataSource;
         this.jdbc = new JdbcTemplate(dataSource);
         this.keys = keys;
         this.values = values;
+        this.observations = observations;
+        this.convention = convention;
+    }
+
+    /**
+     * Returns a template that observes each record as {@code KafkaTemplate} does, so that a tracer adds its headers.
+     *
+     * @param convention null for Spring Kafka's names and tags
+     */
+    public OutboxTemplate<K, V> withObservations(ObservationRegistry observations, @Nullable KafkaTemplateObservationConvention convention) {
+        return new OutboxTemplate<>(dataSource, keys, values, observations, convention);
     }
 
     @SuppressWarnings("unchecked")
@@ -83,8 +110,45 @@ public final class OutboxTemplate<K, V> {
      * @throws org.springframework.dao.DataAccessException if the database rejects the record, for example because of its size
      */
     public void send(ProducerRecord<K, V> record) {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()
-                || !TransactionSynchronizationManager.hasResource(dataSource)) {
+        write(PRODUCE, record);
+    }
+
+    /** Schedules a record without headers, as {@link #schedule(String, Instant, ProducerRecord)} does. */
+    public void schedule(String id, Instant due, String topic, @Nullable K key, @Nullable V value) {
+        schedule(id, due, new ProducerRecord<>(topic, key, value));
+    }
+
+    /**
+     * Writes a record that reaches its topic at the due time, by the database's clock. Fails as {@link #send(ProducerRecord)} does.
+     *
+     * @param id names the record for {@link #cancel}
+     * @throws org.springframework.dao.DuplicateKeyException if a pending record has this id
+     */
+    public void schedule(String id, Instant due, ProducerRecord<K, V> record) {
+        // PostgreSQL would round to the nearest microsecond, which can be early.
+        write(SCHEDULE, record, id, due.plusNanos(999).truncatedTo(ChronoUnit.MICROS).toString());
+    }
+
+    /**
+     * Cancels a scheduled record, if the transaction commits.
+     *
+     * @return false if it is too late, or if the id is unknown
+     * @throws IllegalTransactionStateException without a transaction of the data source
+     */
+    public boolean cancel(String id) {
+        if (!isInTransaction()) {
+            throw new IllegalTransactionStateException("Cancelling the record " + id
+                    + " needs a transaction of the outbox's data source. Cancel it from a @Transactional method");
+        }
+        return Boolean.TRUE.equals(jdbc.queryForObject("SELECT rowlock.cancel(?::text)", Boolean.class, id));
+    }
+
+    private boolean isInTransaction() {
+        return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.hasResource(dataSource);
+    }
+
+    private void write(String sql, ProducerRecord<K, V> record, String... furtherParameters) {
+        if (!isInTransaction()) {
             throw new IllegalTransactionStateException("A record for topic " + record.topic()
                     + " needs a transaction of the outbox's data source. Send it from a @Transactional method");
         }
@@ -92,17 +156,28 @@ public final class OutboxTemplate<K, V> {
             throw new IllegalArgumentException("A record for topic " + record.topic()
                     + " sets a timestamp, which the outbox cannot store. Remove it, or send it in a header");
         }
-        Headers headers = new RecordHeaders(record.headers().toArray());
+        // Tracers and serializers add headers, which must not change the caller's record.
+        ProducerRecord<K, V> copy = new ProducerRecord<>(record.topic(), record.partition(), record.key(), record.value(), record.headers());
+        KafkaTemplateObservation.TEMPLATE_OBSERVATION
+                .observation(convention, DefaultKafkaTemplateObservationConvention.INSTANCE, () -> new KafkaRecordSenderContext(copy, "outboxTemplate", () -> null), observations)
+                .observe(() -> execute(sql, copy, furtherParameters));
+    }
+
+    private void execute(String sql, ProducerRecord<K, V> record, String[] furtherParameters) {
+        Headers headers = record.headers();
         byte[] key = keys.serialize(record.topic(), headers, record.key());
         byte[] value = values.serialize(record.topic(), headers, record.value());
         jdbc.query(
-                PRODUCE,
+                sql,
                 produce -> {
                     produce.setString(1, record.topic());
                     produce.setBytes(2, key);
                     produce.setBytes(3, value);
                     produce.setString(4, json(headers.toArray()));
                     produce.setObject(5, record.partition(), Types.INTEGER);
+                    for (int i = 0; i < furtherParameters.length; i++) {
+                        produce.setString(6 + i, furtherParameters[i]);
+                    }
                 },
                 row -> {});
     }

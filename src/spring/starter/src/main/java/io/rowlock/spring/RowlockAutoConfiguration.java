@@ -1,8 +1,10 @@
 package io.rowlock.spring;
 
+import io.micrometer.observation.ObservationRegistry;
 import io.rowlock.spring.listener.ExactlyOnceRegistry;
 import io.rowlock.spring.listener.GuaranteeLog;
 import javax.sql.DataSource;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -12,9 +14,11 @@ import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.kafka.config.KafkaListenerConfigUtils;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.support.micrometer.KafkaTemplateObservationConvention;
 
 /** Makes every {@code @KafkaListener} with {@code @Transactional} exactly-once, and supplies an {@link OutboxTemplate}. */
 @AutoConfiguration(after = {DataSourceAutoConfiguration.class, KafkaAutoConfiguration.class})
@@ -46,7 +50,10 @@ public final class RowlockAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     @ConditionalOnSingleCandidate(DataSource.class)
-    OutboxTemplate<?, ?> outboxTemplate(DataSource dataSource, ProducerFactory<?, ?> producers) {
-        return new OutboxTemplate<>(dataSource, producers);
+    OutboxTemplate<?, ?> outboxTemplate(DataSource dataSource, ProducerFactory<?, ?> producers, Environment environment, ObjectProvider<ObservationRegistry> observations, ObjectProvider<KafkaTemplateObservationConvention> convention) {
+        OutboxTemplate<?, ?> outbox = new OutboxTemplate<>(dataSource, producers);
+        return environment.getProperty("spring.kafka.template.observation-enabled", Boolean.class, false)
+                ? outbox.withObservations(observations.getIfUnique(() -> ObservationRegistry.NOOP), convention.getIfUnique())
+                : outbox;
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.spring.OutboxTemplate;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -65,6 +66,13 @@ class Listeners {
         for (ConsumerRecord<String, String> record : records) {
             one(record.value());
         }
+    }
+
+    @KafkaListener(id = "traced", topics = "traced")
+    @Transactional
+    public void sendAndSchedule(String value) {
+        outbox.send("traces", "sent");
+        outbox.schedule(value, Instant.now(), "traces", null, "scheduled");
     }
 
     @KafkaListener(id = "plain", topics = "plain")

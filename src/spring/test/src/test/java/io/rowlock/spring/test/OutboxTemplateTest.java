@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.spring.OutboxTemplate;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -12,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -52,6 +56,48 @@ class OutboxTemplateTest {
         assertThat(records).extracting(ConsumerRecord::value).containsExactly(null, "last");
         assertThat(records.get(0).headers().toArray())
                 .isEqualTo(tombstone.headers().toArray());
+    }
+
+    @Test
+    void scheduledRecordArrivesWhenDueUnlessItsCancelCommits() {
+        Instant due = Instant.now().plusSeconds(1);
+        Instant tomorrow = due.plusSeconds(86_400);
+        transactions.executeWithoutResult(status -> outbox.schedule("moved", tomorrow, "reminders", "key", "tomorrow"));
+        transactions.executeWithoutResult(status -> {
+            assertThat(outbox.cancel("moved")).isTrue();
+            status.setRollbackOnly();
+        });
+        assertThatThrownBy(() -> transactions.executeWithoutResult(status -> outbox.schedule("moved", due, "reminders", "key", "duplicate")))
+                .isInstanceOf(DuplicateKeyException.class);
+
+        transactions.executeWithoutResult(status -> {
+            outbox.schedule("cancelled", due, "reminders", "key", "cancelled");
+            assertThat(outbox.cancel("cancelled")).isTrue();
+            assertThat(outbox.cancel("moved")).isTrue();
+            outbox.schedule("moved", due, new ProducerRecord<>("reminders", 0, "key", "today"));
+        });
+
+        assertThat(TestApplication.readUntil(broker, "reminders", "today"::equals)).singleElement().satisfies(record -> {
+            assertThat(record.key()).isEqualTo("key");
+            assertThat(record.timestamp()).isGreaterThanOrEqualTo(due.toEpochMilli());
+        });
+        transactions.executeWithoutResult(status -> assertThat(outbox.cancel("moved")).isFalse());
+    }
+
+    @Test
+    void sentAndScheduledRecordsContinueTheListenersTrace(@Autowired KafkaTemplate<String, String> kafka) {
+        ProducerRecord<String, String> input = new ProducerRecord<>("traced", "input");
+        input.headers().add(HeaderTracer.HEADER, "trace-1".getBytes(StandardCharsets.UTF_8));
+        kafka.send(input).join();
+
+        assertThat(TestApplication.readUntil(broker, "traces", "scheduled"::equals)).hasSize(2)
+                .allSatisfy(record -> assertThat(record.headers().toArray()).isEqualTo(input.headers().toArray()));
+    }
+
+    @Test
+    void rejectsSchedulingAndCancellingOutsideATransaction() {
+        assertThatThrownBy(() -> outbox.schedule("id", Instant.now(), "events", "key", "value")).isInstanceOf(IllegalTransactionStateException.class);
+        assertThatThrownBy(() -> outbox.cancel("id")).isInstanceOf(IllegalTransactionStateException.class);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.rowlock.spring.test;
 
+import io.micrometer.observation.ObservationRegistry;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -36,6 +37,13 @@ class TestApplication {
     @Bean
     ApplicationRunner createTable(JdbcTemplate jdbc) {
         return arguments -> jdbc.execute("CREATE TABLE booked (id serial, value text)");
+    }
+
+    @Bean
+    ObservationRegistry observations() {
+        ObservationRegistry registry = ObservationRegistry.create();
+        registry.observationConfig().observationHandler(new HeaderTracer());
+        return registry;
     }
 
     /** Gives up at the first failure. */
