@@ -10,8 +10,6 @@ import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
-import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
@@ -21,7 +19,12 @@ import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.support.micrometer.KafkaTemplateObservationConvention;
 
 /** Makes every {@code @KafkaListener} with {@code @Transactional} exactly-once, and supplies an {@link OutboxTemplate}. */
-@AutoConfiguration(after = {DataSourceAutoConfiguration.class, KafkaAutoConfiguration.class})
+@AutoConfiguration(afterName = {
+"org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+"org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
+// Their names in Spring Boot 3.5.
+"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+"org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration"})
 public final class RowlockAutoConfiguration {
 
     RowlockAutoConfiguration() {}

@@ -155,7 +155,7 @@ final class ExactlyOnceListener implements InvocationHandler {
 
     private static Object like(Object data, Map<TopicPartition, List<ConsumerRecord<Object, Object>>> records) {
         if (data instanceof ConsumerRecords) {
-            return new ConsumerRecords<>(records, Map.of());
+            return Batches.of(records);
         }
         if (data instanceof List) {
             List<ConsumerRecord<Object, Object>> batch = new ArrayList<>();

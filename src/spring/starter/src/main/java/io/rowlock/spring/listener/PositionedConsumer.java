@@ -139,7 +139,7 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
         }
         Map<TopicPartition, List<ConsumerRecord<K, V>>> batch = upToIsolatedRecord(admitted);
         admitted.forEach((id, records) -> take(id, records, batch.getOrDefault(id, List.of()).size()));
-        return batch.values().stream().mapToInt(List::size).sum() == fetched.count() ? fetched : new ConsumerRecords<>(batch, Map.of());
+        return batch.values().stream().mapToInt(List::size).sum() == fetched.count() ? fetched : Batches.of(batch);
     }
 
     /** Returns an isolated record alone, or first the records before it. Without such a record, returns all. */
