@@ -35,8 +35,9 @@ public final class OutboxTemplate<K, V> {
     private static final String PRODUCE = "SELECT rowlock.produce(?::text, ?::bytea, ?::bytea, ?::jsonb, ?::integer)";
 
     /** Named arguments give the record's parameters the positions that they have in {@link #PRODUCE}. */
-    private static final String SCHEDULE = "SELECT rowlock.schedule(topic => ?::text, key => ?::bytea, value => ?::bytea,"
-            + " headers => ?::jsonb, partition => ?::integer, id => ?::text, due => ?::timestamptz)";
+    private static final String SCHEDULE =
+            "SELECT rowlock.schedule(topic => ?::text, key => ?::bytea, value => ?::bytea,"
+                    + " headers => ?::jsonb, partition => ?::integer, id => ?::text, due => ?::timestamptz)";
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
@@ -58,7 +59,12 @@ public final class OutboxTemplate<K, V> {
         this(dataSource, keys, values, ObservationRegistry.NOOP, null);
     }
 
-    private OutboxTemplate(DataSource dataSource, Serializer<K> keys, Serializer<V> values, ObservationRegistry observations, @Nullable KafkaTemplateObservationConvention convention) {
+    private OutboxTemplate(
+            DataSource dataSource,
+            Serializer<K> keys,
+            Serializer<V> values,
+            ObservationRegistry observations,
+            @Nullable KafkaTemplateObservationConvention convention) {
         this.dataSource = dataSource;
         this.jdbc = new JdbcTemplate(dataSource);
         this.keys = keys;
@@ -72,7 +78,8 @@ public final class OutboxTemplate<K, V> {
      *
      * @param convention null for Spring Kafka's names and tags
      */
-    public OutboxTemplate<K, V> withObservations(ObservationRegistry observations, @Nullable KafkaTemplateObservationConvention convention) {
+    public OutboxTemplate<K, V> withObservations(
+            ObservationRegistry observations, @Nullable KafkaTemplateObservationConvention convention) {
         return new OutboxTemplate<>(dataSource, keys, values, observations, convention);
     }
 
@@ -126,7 +133,11 @@ public final class OutboxTemplate<K, V> {
      */
     public void schedule(String id, Instant due, ProducerRecord<K, V> record) {
         // PostgreSQL would round to the nearest microsecond, which can be early.
-        write(SCHEDULE, record, id, due.plusNanos(999).truncatedTo(ChronoUnit.MICROS).toString());
+        write(
+                SCHEDULE,
+                record,
+                id,
+                due.plusNanos(999).truncatedTo(ChronoUnit.MICROS).toString());
     }
 
     /**
@@ -144,7 +155,8 @@ public final class OutboxTemplate<K, V> {
     }
 
     private boolean isInTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive() && TransactionSynchronizationManager.hasResource(dataSource);
+        return TransactionSynchronizationManager.isActualTransactionActive()
+                && TransactionSynchronizationManager.hasResource(dataSource);
     }
 
     private void write(String sql, ProducerRecord<K, V> record, String... furtherParameters) {
@@ -157,9 +169,14 @@ public final class OutboxTemplate<K, V> {
                     + " sets a timestamp, which the outbox cannot store. Remove it, or send it in a header");
         }
         // Tracers and serializers add headers, which must not change the caller's record.
-        ProducerRecord<K, V> copy = new ProducerRecord<>(record.topic(), record.partition(), record.key(), record.value(), record.headers());
+        ProducerRecord<K, V> copy = new ProducerRecord<>(
+                record.topic(), record.partition(), record.key(), record.value(), record.headers());
         KafkaTemplateObservation.TEMPLATE_OBSERVATION
-                .observation(convention, DefaultKafkaTemplateObservationConvention.INSTANCE, () -> new KafkaRecordSenderContext(copy, "outboxTemplate", () -> null), observations)
+                .observation(
+                        convention,
+                        DefaultKafkaTemplateObservationConvention.INSTANCE,
+                        () -> new KafkaRecordSenderContext(copy, "outboxTemplate", () -> null),
+                        observations)
                 .observe(() -> execute(sql, copy, furtherParameters));
     }
 

@@ -19,12 +19,14 @@ import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.support.micrometer.KafkaTemplateObservationConvention;
 
 /** Makes every {@code @KafkaListener} with {@code @Transactional} exactly-once, and supplies an {@link OutboxTemplate}. */
-@AutoConfiguration(afterName = {
-"org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
-"org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
-// Their names in Spring Boot 3.5.
-"org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
-"org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration"})
+@AutoConfiguration(
+        afterName = {
+            "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+            "org.springframework.boot.kafka.autoconfigure.KafkaAutoConfiguration",
+            // Their names in Spring Boot 3.5.
+            "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+            "org.springframework.boot.autoconfigure.kafka.KafkaAutoConfiguration"
+        })
 public final class RowlockAutoConfiguration {
 
     RowlockAutoConfiguration() {}
@@ -53,10 +55,16 @@ public final class RowlockAutoConfiguration {
     @Lazy
     @ConditionalOnMissingBean
     @ConditionalOnSingleCandidate(DataSource.class)
-    OutboxTemplate<?, ?> outboxTemplate(DataSource dataSource, ProducerFactory<?, ?> producers, Environment environment, ObjectProvider<ObservationRegistry> observations, ObjectProvider<KafkaTemplateObservationConvention> convention) {
+    OutboxTemplate<?, ?> outboxTemplate(
+            DataSource dataSource,
+            ProducerFactory<?, ?> producers,
+            Environment environment,
+            ObjectProvider<ObservationRegistry> observations,
+            ObjectProvider<KafkaTemplateObservationConvention> convention) {
         OutboxTemplate<?, ?> outbox = new OutboxTemplate<>(dataSource, producers);
         return environment.getProperty("spring.kafka.template.observation-enabled", Boolean.class, false)
-                ? outbox.withObservations(observations.getIfUnique(() -> ObservationRegistry.NOOP), convention.getIfUnique())
+                ? outbox.withObservations(
+                        observations.getIfUnique(() -> ObservationRegistry.NOOP), convention.getIfUnique())
                 : outbox;
     }
 }

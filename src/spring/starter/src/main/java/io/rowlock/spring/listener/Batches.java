@@ -10,7 +10,8 @@ import org.springframework.util.ClassUtils;
 /** Creates {@link ConsumerRecords} with Kafka's client 4, and with the client 3.9 of Spring Boot 3.5. */
 final class Batches {
 
-    private static final boolean HAS_NEXT_OFFSETS = ClassUtils.hasConstructor(ConsumerRecords.class, Map.class, Map.class);
+    private static final boolean HAS_NEXT_OFFSETS =
+            ClassUtils.hasConstructor(ConsumerRecords.class, Map.class, Map.class);
 
     private Batches() {}
 

@@ -77,12 +77,16 @@ final class ExactlyOnceListener implements InvocationHandler {
             if (!splitsBatches || batch.size() == 1) {
                 throw forWholeBatch(e);
             }
-            LOG.warn("A batch of " + batch.size() + " records of group " + positions.group() + " failed, and is retried in parts", e);
-            FailedBatch.processUntilBadRecord(batch, part -> process(onMessage, arguments, part)).ifPresent(bad -> {
-                positions.isolate(bad);
-                // The container commits the whole batch next, which must not pass the unprocessed records.
-                positions.reload(batch);
-            });
+            LOG.warn(
+                    "A batch of " + batch.size() + " records of group " + positions.group()
+                            + " failed, and is retried in parts",
+                    e);
+            FailedBatch.processUntilBadRecord(batch, part -> process(onMessage, arguments, part))
+                    .ifPresent(bad -> {
+                        positions.isolate(bad);
+                        // The container commits the whole batch next, which must not pass the unprocessed records.
+                        positions.reload(batch);
+                    });
         }
     }
 
@@ -173,7 +177,8 @@ final class ExactlyOnceListener implements InvocationHandler {
         UUID topicId = partition.topicId();
         boolean isNew = store.consume(positions.group(), id, topicId, first.offset(), partition.offset(), epoch(first));
         if (records.size() > 1
-                && store.consume(positions.group(), id, topicId, last.offset(), first.offset() + 1, epoch(last)) != isNew) {
+                && store.consume(positions.group(), id, topicId, last.offset(), first.offset() + 1, epoch(last))
+                        != isNew) {
             throw new IllegalStateException("Another consumer has processed a part of the batch");
         }
         return isNew;

@@ -61,8 +61,8 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         properties.setAssignmentCommitOption(ContainerProperties.AssignmentCommitOption.NEVER);
         // The default handler never gives up on a record, so it can retry a batch as a whole.
         boolean hasOwnHandler = container.getCommonErrorHandler() != null;
-        properties.setMessageListener(
-                ExactlyOnceListener.around(Objects.requireNonNull(properties.getMessageListener()), store, hasOwnHandler));
+        properties.setMessageListener(ExactlyOnceListener.around(
+                Objects.requireNonNull(properties.getMessageListener()), store, hasOwnHandler));
         if (!hasOwnHandler) {
             container.setCommonErrorHandler(RetryForever.handler());
         }

@@ -23,7 +23,8 @@ final class FailedBatch {
             return Optional.of(failed.get(0));
         }
         int middle = failed.size() / 2;
-        return attempt(failed.subList(0, middle), transaction).or(() -> attempt(failed.subList(middle, failed.size()), transaction));
+        return attempt(failed.subList(0, middle), transaction)
+                .or(() -> attempt(failed.subList(middle, failed.size()), transaction));
     }
 
     private static <R> Optional<R> attempt(List<R> part, Consumer<List<R>> transaction) {

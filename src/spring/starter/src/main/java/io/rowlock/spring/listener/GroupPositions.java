@@ -160,7 +160,8 @@ final class GroupPositions {
 
     /** Rewinds the partitions whose fetched records may belong to another topic than their loaded position. Never throws. */
     void checkTopicIds(Set<TopicPartition> fetched) {
-        List<TopicPartition> ids = fetched.stream().filter(id -> loaded(id) != null).toList();
+        List<TopicPartition> ids =
+                fetched.stream().filter(id -> loaded(id) != null).toList();
         try {
             topicIds.refreshIfMetadataChanged(ids);
         } catch (RuntimeException e) {
@@ -177,8 +178,9 @@ final class GroupPositions {
     void rewind(Collection<TopicPartition> ids, RuntimeException cause) {
         Throwable rootCause = NestedExceptionUtils.getMostSpecificCause(cause);
         if (PositionStore.isOtherTopic(rootCause)) {
-            LOG.error("Group " + group + " cannot continue in " + ids + ". Reset its offsets if the topic was re-created,"
-                    + " or call rowlock.move_positions if it was promoted: " + rootCause);
+            LOG.error(
+                    "Group " + group + " cannot continue in " + ids + ". Reset its offsets if the topic was re-created,"
+                            + " or call rowlock.move_positions if it was promoted: " + rootCause);
         } else {
             LOG.warn("Group " + group + " reads " + ids + " again from the stored positions: " + rootCause);
         }
@@ -217,7 +219,8 @@ final class GroupPositions {
                 partition.passed(
                         last,
                         epoch,
-                        store.inTransaction(() -> store.consume(group, id, partition.topicId(), last, partition.offset(), epoch)));
+                        store.inTransaction(
+                                () -> store.consume(group, id, partition.topicId(), last, partition.offset(), epoch)));
             } catch (RuntimeException e) {
                 rewind(List.of(id), e);
             }

@@ -42,13 +42,15 @@ public final class GuaranteeLog implements BeanPostProcessor {
         }
         LOG.info(name + " is at-least-once: it has no @Transactional");
         // Only these containers mark their threads with the group.
-        if (container instanceof AbstractMessageListenerContainer && !methods.methods().isEmpty()) {
+        if (container instanceof AbstractMessageListenerContainer
+                && !methods.methods().isEmpty()) {
             watched.add(new Watched(name, methods, container));
         }
     }
 
     private static String name(KafkaListenerEndpoint endpoint, ListenerMethods methods) {
-        return "Listener " + (methods.methods().isEmpty() ? endpoint.getId() : methods.name() + " (" + endpoint.getId() + ")");
+        return "Listener "
+                + (methods.methods().isEmpty() ? endpoint.getId() : methods.name() + " (" + endpoint.getId() + ")");
     }
 
     @Override
@@ -71,11 +73,15 @@ public final class GuaranteeLog implements BeanPostProcessor {
 
     private void warnOfCallingListener() {
         String group = KafkaUtils.getConsumerGroupId();
-        if (group == null || TransactionSynchronizationManager.getResourceMap().keySet().stream().noneMatch(DataSource.class::isInstance)) {
+        if (group == null
+                || TransactionSynchronizationManager.getResourceMap().keySet().stream()
+                        .noneMatch(DataSource.class::isInstance)) {
             return;
         }
         for (Watched listener : List.copyOf(watched)) {
-            if (group.equals(listener.container().getGroupId()) && listener.methods().isOnTheStack() && watched.remove(listener)) {
+            if (group.equals(listener.container().getGroupId())
+                    && listener.methods().isOnTheStack()
+                    && watched.remove(listener)) {
                 LOG.warn(listener.name() + " starts a database transaction, but is not exactly-once."
                         + " After a crash or a rebalance, its SQL and its outbox records can repeat."
                         + " Put @Transactional on the listener's own method. To accept repeats, add properties = \""

@@ -54,13 +54,17 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
 
     /** Whether the current thread is inside one of the methods. */
     boolean isOnTheStack() {
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).walk(frames -> frames.anyMatch(this::declares));
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.anyMatch(this::declares));
     }
 
     private boolean declares(StackWalker.StackFrame frame) {
         return frame.getDeclaringClass().isAssignableFrom(type)
-                && methods.stream().anyMatch(method -> method.getName().equals(frame.getMethodName())
-                        && Arrays.equals(method.getParameterTypes(), frame.getMethodType().parameterArray()));
+                && methods.stream()
+                        .anyMatch(method -> method.getName().equals(frame.getMethodName())
+                                && Arrays.equals(
+                                        method.getParameterTypes(),
+                                        frame.getMethodType().parameterArray()));
     }
 
     /** Returns the transaction of the methods, or null if they have none. Throws if they cannot be exactly-once. */
@@ -129,7 +133,7 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
     }
 
     IllegalStateException rejection(String reason) {
-        return new IllegalStateException("Listener " + name() + " cannot be exactly-once: " + reason + ". For at-least-once delivery, add properties = \"" + SWITCH
-                + "=false\" to its @KafkaListener");
+        return new IllegalStateException("Listener " + name() + " cannot be exactly-once: " + reason
+                + ". For at-least-once delivery, add properties = \"" + SWITCH + "=false\" to its @KafkaListener");
     }
 }

@@ -138,12 +138,14 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
             }
         }
         Map<TopicPartition, List<ConsumerRecord<K, V>>> batch = upToIsolatedRecord(admitted);
-        admitted.forEach((id, records) -> take(id, records, batch.getOrDefault(id, List.of()).size()));
+        admitted.forEach((id, records) ->
+                take(id, records, batch.getOrDefault(id, List.of()).size()));
         return batch.values().stream().mapToInt(List::size).sum() == fetched.count() ? fetched : Batches.of(batch);
     }
 
     /** Returns an isolated record alone, or first the records before it. Without such a record, returns all. */
-    private Map<TopicPartition, List<ConsumerRecord<K, V>>> upToIsolatedRecord(Map<TopicPartition, List<ConsumerRecord<K, V>>> all) {
+    private Map<TopicPartition, List<ConsumerRecord<K, V>>> upToIsolatedRecord(
+            Map<TopicPartition, List<ConsumerRecord<K, V>>> all) {
         for (Map.Entry<TopicPartition, List<ConsumerRecord<K, V>>> each : all.entrySet()) {
             PartitionPosition partition = Objects.requireNonNull(positions.loaded(each.getKey()));
             List<ConsumerRecord<K, V>> records = each.getValue();
@@ -159,11 +161,13 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
     /** Notes that the container receives the first {@code count} records, and seeks back to the others. */
     private void take(TopicPartition id, List<ConsumerRecord<K, V>> records, int count) {
         if (count > 0) {
-            Objects.requireNonNull(positions.loaded(id)).fetched(records.get(count - 1).offset());
+            Objects.requireNonNull(positions.loaded(id))
+                    .fetched(records.get(count - 1).offset());
         }
         if (count < records.size()) {
             ConsumerRecord<K, V> next = records.get(count);
-            consumer.seek(id, PositionStore.position(next.offset(), next.leaderEpoch().orElse(-1)));
+            consumer.seek(
+                    id, PositionStore.position(next.offset(), next.leaderEpoch().orElse(-1)));
         }
     }
 

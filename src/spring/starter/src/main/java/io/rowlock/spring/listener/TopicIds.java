@@ -92,7 +92,8 @@ final class TopicIds implements AutoCloseable {
         } catch (TimeoutException e) {
             // The next attempt starts at the bootstrap servers, in case all brokers have moved.
             close();
-            throw new KafkaException("No broker returned the ids of the topics " + topics + " within " + TIMEOUT.toSeconds() + " s");
+            throw new KafkaException(
+                    "No broker returned the ids of the topics " + topics + " within " + TIMEOUT.toSeconds() + " s");
         }
     }
 

@@ -80,13 +80,27 @@ class ExactlyOnceListenerTest {
 
     @Test
     void onlyTheBadRecordsOfABatchBecomeDeadLetters() {
-        send("split", "first always fails", "hides an error", "a", "b", "always fails", "fails twice", "disconnects", "z", "last always fails");
+        send(
+                "split",
+                "first always fails",
+                "hides an error",
+                "a",
+                "b",
+                "always fails",
+                "fails twice",
+                "disconnects",
+                "z",
+                "last always fails");
         container("split").start();
 
         assertBookedOnce("split", 9, "a", "b", "fails twice", "disconnects", "z");
         assertThat(TestApplication.readUntil(broker, "split-dlt", "split last always fails"::equals))
                 .extracting(ConsumerRecord::value)
-                .containsExactly("split first always fails", "split hides an error", "split always fails", "split last always fails");
+                .containsExactly(
+                        "split first always fails",
+                        "split hides an error",
+                        "split always fails",
+                        "split last always fails");
     }
 
     @Test
@@ -180,14 +194,17 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
-    void topicThatIsRecreatedUnderARunningConsumerWaitsForAReset(@Autowired CapturedLog log, @Autowired ConfigurableApplicationContext context) throws Exception {
+    void topicThatIsRecreatedUnderARunningConsumerWaitsForAReset(
+            @Autowired CapturedLog log, @Autowired ConfigurableApplicationContext context) throws Exception {
         broker.createTopic("recreated", 1);
         sendWithNewProducer("recreated", "old");
         container("recreated").start();
         awaitCommitted("recreated", 1);
         recreateBetweenTwoPolls(context, "recreated", "a", "b", "z");
 
-        Wait.until("the error", () -> !log.linesWith("ERROR Group recreated cannot continue").isEmpty());
+        Wait.until(
+                "the error",
+                () -> !log.linesWith("ERROR Group recreated cannot continue").isEmpty());
         assertThat(Listeners.ATTEMPTS).doesNotContainKeys("recreated a", "recreated b", "recreated z");
 
         jdbc.execute("SELECT rowlock.reset_position('recreated', 'recreated', 0, 0)");
@@ -196,7 +213,8 @@ class ExactlyOnceListenerTest {
 
     /** The cluster's database deletes a position with its topic. */
     @Test
-    void recreatedTopicWithoutAPositionIsReadFromItsStart(@Autowired ConfigurableApplicationContext context) throws Exception {
+    void recreatedTopicWithoutAPositionIsReadFromItsStart(@Autowired ConfigurableApplicationContext context)
+            throws Exception {
         broker.createTopic("replaced", 1);
         sendWithNewProducer("replaced", "old");
         container("replaced").start();
@@ -214,11 +232,21 @@ class ExactlyOnceListenerTest {
         send("promoted", "copied", "a", "z");
         container("promoted").start();
 
-        Wait.until("the error", () -> !log.linesWith("ERROR Group promoted cannot continue").isEmpty());
+        Wait.until(
+                "the error",
+                () -> !log.linesWith("ERROR Group promoted cannot continue").isEmpty());
         assertThat(position("promoted")).containsExactly(2L);
 
-        Uuid id = admin.describeTopics(List.of("promoted")).allTopicNames().get().values().iterator().next().topicId();
-        jdbc.queryForList("SELECT * FROM rowlock.move_positions('promoted', ?, '{1}')", new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
+        Uuid id = admin.describeTopics(List.of("promoted"))
+                .allTopicNames()
+                .get()
+                .values()
+                .iterator()
+                .next()
+                .topicId();
+        jdbc.queryForList(
+                "SELECT * FROM rowlock.move_positions('promoted', ?, '{1}')",
+                new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()));
         assertBookedOnce("promoted", 3, "a", "z");
     }
 
@@ -242,11 +270,13 @@ class ExactlyOnceListenerTest {
     }
 
     /** Blocks the consumer's thread meanwhile. It would otherwise notice the deletion, and load its position after a rebalance. */
-    private void recreateBetweenTwoPolls(ConfigurableApplicationContext context, String id, String... values) throws Exception {
+    private void recreateBetweenTwoPolls(ConfigurableApplicationContext context, String id, String... values)
+            throws Exception {
         AtomicBoolean isBlocked = new AtomicBoolean();
         CompletableFuture<Boolean> recreated = new CompletableFuture<>();
         ApplicationListener<ApplicationEvent> blocker = event -> {
-            if (event instanceof ConsumerPausedEvent paused && paused.getPartitions().contains(new TopicPartition(id, 0))) {
+            if (event instanceof ConsumerPausedEvent paused
+                    && paused.getPartitions().contains(new TopicPartition(id, 0))) {
                 isBlocked.set(true);
                 recreated.join();
             }
@@ -267,7 +297,8 @@ class ExactlyOnceListenerTest {
 
     /** The shared producer could create a deleted topic again when it updates its metadata. */
     private void sendWithNewProducer(String topic, String... values) throws Exception {
-        try (KafkaProducer<String, String> producer = new KafkaProducer<>(broker.clientProperties(), new StringSerializer(), new StringSerializer())) {
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(broker.clientProperties(), new StringSerializer(), new StringSerializer())) {
             for (String value : values) {
                 producer.send(new ProducerRecord<>(topic, topic + " " + value)).get();
             }

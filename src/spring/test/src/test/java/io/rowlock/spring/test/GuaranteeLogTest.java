@@ -17,22 +17,26 @@ class GuaranteeLogTest {
     @Test
     void startLogsEachListenersGuarantee(@Autowired CapturedLog log) {
         String prefix = "INFO " + LISTENER;
-        assertThat(log.linesWith(prefix)).containsExactlyInAnyOrder(
-                prefix + ".writes (writes) is at-least-once: it has no @Transactional",
-                prefix + ".reads (reads) is at-least-once: it has no @Transactional",
-                prefix + ".accepts (accepts) is at-least-once: it has rowlock.exactly-once=false",
-                prefix + ".joins (joins) is exactly-once: its position commits with its SQL");
+        assertThat(log.linesWith(prefix))
+                .containsExactlyInAnyOrder(
+                        prefix + ".writes (writes) is at-least-once: it has no @Transactional",
+                        prefix + ".reads (reads) is at-least-once: it has no @Transactional",
+                        prefix + ".accepts (accepts) is at-least-once: it has rowlock.exactly-once=false",
+                        prefix + ".joins (joins) is exactly-once: its position commits with its SQL");
     }
 
     @Test
-    void warnsOnceOfTheListenerThatLeavesItsTransactionToAService(@Autowired CapturedLog log, @Autowired KafkaTemplate<String, String> kafka) {
+    void warnsOnceOfTheListenerThatLeavesItsTransactionToAService(
+            @Autowired CapturedLog log, @Autowired KafkaTemplate<String, String> kafka) {
         for (String topic : List.of("reads", "accepts", "joins", "writes")) {
             kafka.send(topic, topic + " a").join();
             kafka.send(topic, topic + " z").join();
             Wait.until("the last record of " + topic, () -> ServiceListeners.SERVED.contains(topic + " z"));
         }
 
-        assertThat(log.linesWith("WARN " + LISTENER)).singleElement().asString()
+        assertThat(log.linesWith("WARN " + LISTENER))
+                .singleElement()
+                .asString()
                 .contains(".writes (writes) starts a database transaction", "Put @Transactional on the listener");
     }
 }

@@ -34,8 +34,16 @@ class Listeners {
 
     @KafkaListener(id = "retry", topics = "retry")
     @KafkaListener(id = "reset", topics = "reset")
-    @KafkaListener(id = "recreated", topics = "recreated", properties = "allow.auto.create.topics=false", autoStartup = "false")
-    @KafkaListener(id = "replaced", topics = "replaced", properties = "allow.auto.create.topics=false", autoStartup = "false")
+    @KafkaListener(
+            id = "recreated",
+            topics = "recreated",
+            properties = "allow.auto.create.topics=false",
+            autoStartup = "false")
+    @KafkaListener(
+            id = "replaced",
+            topics = "replaced",
+            properties = "allow.auto.create.topics=false",
+            autoStartup = "false")
     @KafkaListener(id = "promoted", topics = "promoted", autoStartup = "false")
     @KafkaListener(id = "overtaken", topics = "overtaken")
     @KafkaListener(id = "dead", topics = "dead", containerFactory = "deadLetters")
@@ -49,7 +57,12 @@ class Listeners {
     }
 
     @KafkaListener(id = "batch", topics = "batch", batch = "true")
-    @KafkaListener(id = "split", topics = "split", batch = "true", containerFactory = "deadLetters", autoStartup = "false")
+    @KafkaListener(
+            id = "split",
+            topics = "split",
+            batch = "true",
+            containerFactory = "deadLetters",
+            autoStartup = "false")
     @Transactional
     public void many(List<String> values) {
         for (int i = 0; i < values.size(); i++) {
@@ -60,7 +73,12 @@ class Listeners {
     }
 
     /** Its exception does not name the bad record. */
-    @KafkaListener(id = "wide", topics = {"left", "right"}, batch = "true", containerFactory = "deadLetters", autoStartup = "false")
+    @KafkaListener(
+            id = "wide",
+            topics = {"left", "right"},
+            batch = "true",
+            containerFactory = "deadLetters",
+            autoStartup = "false")
     @Transactional
     public void manyPartitions(ConsumerRecords<String, String> records) throws IOException {
         for (ConsumerRecord<String, String> record : records) {

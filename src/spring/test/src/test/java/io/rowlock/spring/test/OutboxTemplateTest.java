@@ -67,7 +67,8 @@ class OutboxTemplateTest {
             assertThat(outbox.cancel("moved")).isTrue();
             status.setRollbackOnly();
         });
-        assertThatThrownBy(() -> transactions.executeWithoutResult(status -> outbox.schedule("moved", due, "reminders", "key", "duplicate")))
+        assertThatThrownBy(() -> transactions.executeWithoutResult(
+                        status -> outbox.schedule("moved", due, "reminders", "key", "duplicate")))
                 .isInstanceOf(DuplicateKeyException.class);
 
         transactions.executeWithoutResult(status -> {
@@ -77,11 +78,14 @@ class OutboxTemplateTest {
             outbox.schedule("moved", due, new ProducerRecord<>("reminders", 0, "key", "today"));
         });
 
-        assertThat(TestApplication.readUntil(broker, "reminders", "today"::equals)).singleElement().satisfies(record -> {
-            assertThat(record.key()).isEqualTo("key");
-            assertThat(record.timestamp()).isGreaterThanOrEqualTo(due.toEpochMilli());
-        });
-        transactions.executeWithoutResult(status -> assertThat(outbox.cancel("moved")).isFalse());
+        assertThat(TestApplication.readUntil(broker, "reminders", "today"::equals))
+                .singleElement()
+                .satisfies(record -> {
+                    assertThat(record.key()).isEqualTo("key");
+                    assertThat(record.timestamp()).isGreaterThanOrEqualTo(due.toEpochMilli());
+                });
+        transactions.executeWithoutResult(
+                status -> assertThat(outbox.cancel("moved")).isFalse());
     }
 
     @Test
@@ -90,13 +94,16 @@ class OutboxTemplateTest {
         input.headers().add(HeaderTracer.HEADER, "trace-1".getBytes(StandardCharsets.UTF_8));
         kafka.send(input).join();
 
-        assertThat(TestApplication.readUntil(broker, "traces", "scheduled"::equals)).hasSize(2)
-                .allSatisfy(record -> assertThat(record.headers().toArray()).isEqualTo(input.headers().toArray()));
+        assertThat(TestApplication.readUntil(broker, "traces", "scheduled"::equals))
+                .hasSize(2)
+                .allSatisfy(record -> assertThat(record.headers().toArray())
+                        .isEqualTo(input.headers().toArray()));
     }
 
     @Test
     void rejectsSchedulingAndCancellingOutsideATransaction() {
-        assertThatThrownBy(() -> outbox.schedule("id", Instant.now(), "events", "key", "value")).isInstanceOf(IllegalTransactionStateException.class);
+        assertThatThrownBy(() -> outbox.schedule("id", Instant.now(), "events", "key", "value"))
+                .isInstanceOf(IllegalTransactionStateException.class);
         assertThatThrownBy(() -> outbox.cancel("id")).isInstanceOf(IllegalTransactionStateException.class);
     }
 

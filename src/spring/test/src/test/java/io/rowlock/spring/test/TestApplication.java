@@ -31,7 +31,13 @@ import org.springframework.util.backoff.FixedBackOff;
 /** The application that all tests of this module share. */
 @SpringBootConfiguration(proxyBeanMethods = false)
 @EnableAutoConfiguration
-@Import({Listeners.class, Listeners.Handlers.class, ServiceListeners.class, ServiceListeners.Service.class, CapturedLog.class})
+@Import({
+    Listeners.class,
+    Listeners.Handlers.class,
+    ServiceListeners.class,
+    ServiceListeners.Service.class,
+    CapturedLog.class
+})
 class TestApplication {
 
     @Bean
