@@ -47,6 +47,9 @@ public final class ProducerExpiryTask {
     /** The idle time after which the last round that met the limit has removed producers. */
     private volatile @Nullable Duration shortenedTo;
 
+    /** The same for copied producers, if it was shorter than clients retry. */
+    private volatile @Nullable Duration copiesShortenedTo;
+
     private volatile boolean stopped;
 
     public ProducerExpiryTask(Expiry expiry, ProducerStateConfig config, long bytesMax, Scheduler scheduler) {
@@ -130,6 +133,7 @@ public final class ProducerExpiryTask {
         return expiry.run(idleMax, copyIdleMax).thenCompose(bytes -> {
             boolean allMayRetry = idleMax.compareTo(IDLE_MIN) <= 0;
             if (allMayRetry && bytes > bytesMax && copyIdleMax.compareTo(TICK) > 0) {
+                copiesShortenedTo = copyIdleMax.dividedBy(2);
                 return shrink(idleMax, copyIdleMax.dividedBy(2), targetBytes);
             }
             // Followers cannot reject producers, so the node would otherwise run out of memory.
@@ -154,6 +158,7 @@ public final class ProducerExpiryTask {
         measuredBytes = bytes;
         if (bytes < bytesMax / 4) {
             shortenedTo = null;
+            copiesShortenedTo = null;
         }
         if (bytes > bytesMax && !config.memory().isFull()) {
             LOG.log(System.Logger.Level.WARNING, describeFull());
@@ -170,6 +175,15 @@ public final class ProducerExpiryTask {
         Duration idleMax = shortenedTo;
         if (config.memory().isFull()) {
             alerts.report(AlertKind.TOO_MANY_PRODUCERS, "", describeFull());
+        }
+        Duration copyIdleMax = copiesShortenedTo;
+        if (copyIdleMax != null) {
+            alerts.report(
+                    AlertKind.RISKY_SETTING,
+                    "",
+                    "A node has so many producers that any linked partitions, and replicas that catch up, forget them "
+                            + Math.max(1, copyIdleMax.toSeconds())
+                            + " s after the copy. After a failover, a retry could be written twice. Reuse producers, or enlarge the heap.");
         }
         if (idleMax != null) {
             alerts.report(

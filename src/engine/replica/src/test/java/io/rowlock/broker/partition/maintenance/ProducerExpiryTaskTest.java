@@ -32,10 +32,12 @@ class ProducerExpiryTaskTest {
             new ProducerStateConfig(Duration.ofDays(1).toMillis(), 100_000);
     private final ProducerState state = new ProducerState(config);
     private final ProducerExpiryTask task = new ProducerExpiryTask(
-            (idle, copyIdle) -> CompletableFuture.completedFuture(state.expire(clock.wallMillis(), idle.toMillis())),
+            (idle, copyIdle) -> CompletableFuture.completedFuture(
+                    state.expire(clock.wallMillis(), (this.copies ? copyIdle : idle).toMillis())),
             config,
             BYTES_MAX,
             scheduler);
+    private boolean copies;
     private final QuietLog quiet = new QuietLog("io.rowlock");
     /** The time of each producer's only batch, by its id. */
     private final List<Long> written = new ArrayList<>();
@@ -115,5 +117,15 @@ class ProducerExpiryTaskTest {
     void aFollowerThatCannotRejectSaysWhatItForgets() {
         run(100, 200, false);
         assertThat(alerts()).contains(AlertKind.TOO_MANY_PRODUCERS);
+    }
+
+    @Test
+    void aReplicaThatCatchesUpSaysHowSoonItForgets() {
+        copies = true;
+        run(100, 200, false);
+
+        List<String> messages = new ArrayList<>();
+        task.report((kind, topic, message) -> messages.add(message));
+        assertThat(messages).anyMatch(message -> message.matches(".* forget them \\d\\d? s after the copy.*"));
     }
 }
