@@ -120,7 +120,9 @@ public final class LogRecovery {
             epochs = LeaderEpochs.NONE;
             haveEpochs = false;
         }
-        SegmentLoader.Loaded last = loadAll(bases, haveEpochs);
+        EpochRecovery scan = new EpochRecovery(epochs, haveEpochs ? trustedOffset : 0);
+        SegmentLoader.Loaded last = loadAll(bases, haveEpochs, scan);
+        setEpochs(scan.finish(last.nextOffset()));
         epochsChanged |= !haveEpochs && last.nextOffset() > logStart;
         if (logStart > last.nextOffset()) {
             last.segment().file().release();
@@ -163,7 +165,7 @@ public final class LogRecovery {
         return bases.size() > 1 && bases.get(1) <= context.logStartOffset();
     }
 
-    private SegmentLoader.Loaded loadAll(List<Long> bases, boolean haveEpochs) throws IOException {
+    private SegmentLoader.Loaded loadAll(List<Long> bases, boolean haveEpochs, EpochRecovery scan) throws IOException {
         for (int i = 0; ; i++) {
             long base = bases.get(i);
             boolean isLast = i == bases.size() - 1;
@@ -171,7 +173,7 @@ public final class LogRecovery {
                 closed.add(files.openTrustedSegment(base));
                 continue;
             }
-            SegmentLoader.Loaded loaded = loader.load(base, trustedOffset, !haveEpochs, this::onBatch);
+            SegmentLoader.Loaded loaded = loader.load(base, trustedOffset, !haveEpochs, batch -> onBatch(batch, scan));
             // After a crash in its swap, a marked segment is whole, and needs new indexes.
             if (!isLast && haveEpochs && damaged.contains(base) && !loaded.isWhole(bases.get(i + 1))) {
                 loaded.segment().file().release();
@@ -352,18 +354,10 @@ public final class LogRecovery {
         }
     }
 
-    private void onBatch(RecordBatch batch) {
-        recoverEpoch(batch);
+    private void onBatch(RecordBatch batch, EpochRecovery scan) {
+        scan.onBatch(batch);
         if (batch.isControl()) {
             lastMarkerOffset = batch.lastOffset();
-        }
-    }
-
-    /** The batches override the epoch file, which may predate a truncation. */
-    private void recoverEpoch(RecordBatch batch) {
-        int epoch = batch.partitionLeaderEpoch();
-        if (epoch >= 0 && !epochs.canFollow(epoch, batch.baseOffset(), batch.lastOffset())) {
-            setEpochs(epochs.correct(epoch, batch.baseOffset()));
         }
     }
 

@@ -396,4 +396,25 @@ class DamagedSegmentTest {
         assertThatThrownBy(() -> log.repair().snapshots().boundaryIn(36, 37))
                 .hasMessageContaining("waits for the producer snapshot");
     }
+
+    @Test
+    void aChangedEpochInAScannedBatchDoesNotReplaceTheEpochFile() throws IOException {
+        log.close(true);
+        int lastByteOfEpoch = log.view().segmentSizeInBytes(0)
+                - batches.get(lastBatchOfFirstSegment()).sizeInBytes()
+                + 15;
+        disk.flipBit(FIRST, lastByteOfEpoch, 3);
+        disk.deleteIfExists(LogFiles.index(DIRECTORY, 0));
+        log = open(36);
+
+        assertThat(log.view().epochOf(35)).isOne();
+        assertThat(scrub(0)).isNotNull().isNotEqualTo(LogDamage.WRONG_EPOCHS);
+    }
+
+    private int lastBatchOfFirstSegment() {
+        return batches.stream()
+                .map(RecordBatch::nextOffset)
+                .toList()
+                .indexOf(log.view().segmentEndOffset(0));
+    }
 }
