@@ -151,6 +151,7 @@ public final class ClusterAlerts {
         Set<String> sentences = new TreeSet<>();
         topics.stream()
                 .flatMap(topic -> topic.partitions().stream())
+                .filter(p -> p.leader() >= 0)
                 .forEach(p -> NodeIds.without(p.replicas(), p.inSyncReplicas())
                         .forEach(node -> sentences.add(" Node " + node + " is missing, because "
                                 + IsrExit.of(image, p, node).text() + ".")));
