@@ -123,6 +123,8 @@ postgresql:
   secret: rowlock-db-app
   # The query string of the JDBC URL, such as sslmode=require.
   parameters: ""
+  # Nodes read the password from the mounted secret, so that it can change without a restart.
+  mountPassword: true
   bundled:
     # Creates the secret, which is immutable. Turn this off to provide your own.
     createSecret: true

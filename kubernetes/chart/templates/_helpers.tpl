@@ -40,7 +40,7 @@ imagePullSecrets:
 {{/* Not empty if the nodes read PostgreSQL's password from the mounted secret. That file would override a login in the values. */}}
 {{- define "rowlock.mountsPassword" -}}
 {{- $own := list .Values.settings .Values.env | toJson | regexMatch "(?i)quarkus.datasource.(password|jdbc.url)|rowlock.database.password.file" }}
-{{- if not (or $own (eq .Values.postgresql.mode "embedded") (regexMatch "(^|&)password=" (.Values.postgresql.parameters | default ""))) }}true{{ end }}
+{{- if not (or $own (eq (toString .Values.postgresql.mountPassword) "false") (eq .Values.postgresql.mode "embedded") (regexMatch "(^|&)password=" (.Values.postgresql.parameters | default ""))) }}true{{ end }}
 {{- end }}
 
 {{/* The source of a variable. Takes a list of the chart's root and a key of PostgreSQL's secret. */}}

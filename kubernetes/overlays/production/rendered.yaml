@@ -280,9 +280,6 @@ spec:
                 secretKeyRef:
                   name: rowlock-db-app
                   key: password
-            # The kubelet updates this file when the secret changes. The image of release 1.0.0 reads only the variable above.
-            - name: ROWLOCK_DATABASE_PASSWORD_FILE
-              value: /postgresql-login/password
             - name: ROWLOCK_LISTENERS_CLIENT_PROTOCOL
               value: SASL_SSL
             - name: ROWLOCK_LISTENERS_CLIENT_TLS_CONFIGURATION_NAME
@@ -396,9 +393,6 @@ spec:
             - name: kubernetes-api
               mountPath: /kubernetes-api
               readOnly: true
-            - name: postgresql-login
-              mountPath: /postgresql-login
-              readOnly: true
       volumes:
         - name: tmp
           emptyDir:
@@ -417,9 +411,6 @@ spec:
                   path: token
               - configMap:
                   name: kube-root-ca.crt
-        - name: postgresql-login
-          secret:
-            secretName: rowlock-db-app
   volumeClaimTemplates:
     - metadata:
         name: data

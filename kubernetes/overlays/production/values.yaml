@@ -6,6 +6,8 @@ security:
 peerTls:
   mode: enabled
 postgresql:
+  # The file would override a password that a user's overlay patches in. The component password-file mounts it.
+  mountPassword: false
   mode: existing
 resources:
   requests:

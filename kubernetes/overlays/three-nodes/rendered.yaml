@@ -392,9 +392,6 @@ spec:
                 secretKeyRef:
                   name: rowlock-db-app
                   key: password
-            # The kubelet updates this file when the secret changes. The image of release 1.0.0 reads only the variable above.
-            - name: ROWLOCK_DATABASE_PASSWORD_FILE
-              value: /postgresql-login/password
             - name: ROWLOCK_BROKER_CONTROLLED_SHUTDOWN_MIN_ISR_WAIT_MS
               value: "80000"
             - name: ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR
@@ -457,16 +454,10 @@ spec:
               mountPath: /var/lib/rowlock
             - name: tmp
               mountPath: /tmp
-            - name: postgresql-login
-              mountPath: /postgresql-login
-              readOnly: true
       volumes:
         - name: tmp
           emptyDir:
             sizeLimit: 256Mi
-        - name: postgresql-login
-          secret:
-            secretName: rowlock-db-app
   volumeClaimTemplates:
     - metadata:
         name: data

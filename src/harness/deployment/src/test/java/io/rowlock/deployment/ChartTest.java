@@ -237,6 +237,7 @@ class ChartTest {
             delimiter = ';',
             value = {
                 "postgresql: {mode: existing}; true",
+                "postgresql: {mountPassword: false}; false",
                 "postgresql: {parameters: password=own}; false",
                 "settings: {quarkus.datasource.password: own}; false",
                 "env: [{name: QUARKUS_DATASOURCE_PASSWORD, value: own}]; false"

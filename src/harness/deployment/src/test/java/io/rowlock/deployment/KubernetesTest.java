@@ -203,7 +203,7 @@ class KubernetesTest {
 
     @Test
     void aNodeAcceptsItsEnvironmentAndPassesItsProbes() throws Exception {
-        runPod(Manifests.of(withExternalAccess()), "SASL_SSL");
+        runPod(Manifests.of(productionWith("external", "password-file")), "SASL_SSL");
     }
 
     @LongTier
@@ -253,7 +253,9 @@ class KubernetesTest {
         Files.writeString(home.resolve("tls.key"), node.keyPem());
         Map<String, String> environment = PodEnvironment.of(manifests, 0, "zone-a", secrets(postgres));
         Files.writeString(home.resolve("password"), postgres.access().password());
-        environment.put("QUARKUS_DATASOURCE_PASSWORD", "outdated");
+        if (environment.containsKey("ROWLOCK_DATABASE_PASSWORD_FILE")) {
+            environment.put("QUARKUS_DATASOURCE_PASSWORD", "outdated");
+        }
         Manifests.container(manifests.nodes()).getVolumeMounts().stream()
                 .filter(mount -> mount.getName().matches(".*tls|postgresql-login"))
                 .forEach(mount ->
