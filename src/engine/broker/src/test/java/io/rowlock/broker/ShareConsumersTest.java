@@ -276,4 +276,24 @@ class ShareConsumersTest {
             });
         }
     }
+
+    @Test
+    void aReleasedRecordReturnsAfterItsBackoff() throws Exception {
+        create(1, Map.of("share.retry.backoff.ms", "400"));
+        produce(1, List.of("failing"));
+        List<Long> receivedAtNanos = new ArrayList<>();
+        try (var consumer = consumer("explicit")) {
+            Wait.until("the third delivery", () -> {
+                for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
+                    receivedAtNanos.add(System.nanoTime());
+                    consumer.acknowledge(record, AcknowledgeType.RELEASE);
+                }
+                return receivedAtNanos.size() == 3;
+            });
+        }
+        assertThat(Duration.ofNanos(receivedAtNanos.get(1) - receivedAtNanos.get(0)))
+                .isGreaterThanOrEqualTo(Duration.ofMillis(400));
+        assertThat(Duration.ofNanos(receivedAtNanos.get(2) - receivedAtNanos.get(1)))
+                .isGreaterThanOrEqualTo(Duration.ofMillis(800));
+    }
 }

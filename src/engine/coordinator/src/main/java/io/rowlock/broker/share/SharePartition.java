@@ -199,6 +199,7 @@ public final class SharePartition {
         update(() -> {
             stateEpoch = epoch;
             records = loaded;
+            loaded.restartBackoffs(node.rules(key), now());
             node.onLoadEnded();
             log.subscribe(listener);
         });
@@ -345,7 +346,7 @@ public final class SharePartition {
                 }));
     }
 
-    /** One timer serves lock expiry and eviction. It is replaced only by an earlier one, so most requests do not touch it. */
+    /** One timer serves locks, backoffs and eviction. It is replaced only by an earlier one, so most requests do not touch it. */
     private void scheduleTimer(InFlightRecords open) {
         long now = now();
         long delay = Math.min(IDLE_NANOS, open.nanosUntilExpiry(now));
@@ -357,6 +358,7 @@ public final class SharePartition {
 
     private void onTimer(InFlightRecords open) {
         timer = null;
+        open.expireBackoffs(now());
         node.metrics().lockTimeouts.add(open.expireLocks(node.rules(key), now()));
         boolean busy = !fetches.isEmpty()
                 || rounds.isBusy()

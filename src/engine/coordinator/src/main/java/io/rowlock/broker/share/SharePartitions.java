@@ -131,7 +131,8 @@ public final class SharePartitions {
                 settings.deliveryCountLimit(),
                 settings.maxRecordLocks(),
                 settings.renewEnabled(),
-                environment.deadLetters().isEnabled(settings.deadLetters()));
+                environment.deadLetters().isEnabled(settings.deadLetters()),
+                settings.retryBackoffMs());
     }
 
     /** Called once for each share-partition, when it has loaded or has closed before that. */

@@ -113,7 +113,7 @@ final class Acquisition {
         range.state = RecordState.ACQUIRED;
         range.deliveryCount++;
         range.memberId = request.memberId();
-        range.lockDeadlineNanos = lockDeadlineNanos;
+        range.deadlineNanos = lockDeadlineNanos;
         count += range.size();
 
         long first = range.first;

@@ -1,5 +1,8 @@
 package io.rowlock.broker.share.records;
 
+import io.rowlock.broker.config.group.GroupSettings;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The group settings that govern record states.
  *
@@ -7,4 +10,16 @@ package io.rowlock.broker.share.records;
  * @param deadLetters whether rejected records, and those at the delivery limit, need a dead letter
  */
 public record DeliveryRules(
-        long lockNanos, int deliveryLimit, int maxInFlight, boolean renewEnabled, boolean deadLetters) {}
+        long lockNanos,
+        int deliveryLimit,
+        int maxInFlight,
+        boolean renewEnabled,
+        boolean deadLetters,
+        int retryBackoffMs) {
+
+    /** The wait after that many deliveries. */
+    long backoffNanos(int deliveryCount) {
+        return TimeUnit.MILLISECONDS.toNanos((long) Math.min(
+                GroupSettings.Share.RETRY_BACKOFF_MS_MAX, Math.scalb((double) retryBackoffMs, deliveryCount - 1)));
+    }
+}

@@ -135,12 +135,15 @@ public final class InFlightRecords {
                     switch (each.type()) {
                         case GAP -> unlock(offsetRange, RecordState.ARCHIVED);
                         case ACCEPT -> unlock(offsetRange, RecordState.ACKNOWLEDGED);
-                        case RELEASE -> release(offsetRange, rules);
+                        case RELEASE -> {
+                            release(offsetRange, rules);
+                            offsetRange.backOff(rules, nowNanos);
+                        }
                         case REJECT -> {
                             offsetRange.rejected = true;
                             giveUp(offsetRange, rules);
                         }
-                        case RENEW -> offsetRange.lockDeadlineNanos = nowNanos + rules.lockNanos();
+                        case RENEW -> offsetRange.deadlineNanos = nowNanos + rules.lockNanos();
                     }
                 }
             }
@@ -181,9 +184,23 @@ public final class InFlightRecords {
     /** Releases the records whose lock has expired, and returns their number. */
     public long expireLocks(DeliveryRules rules, long nowNanos) {
         return releaseIf(
-                offsetRange ->
-                        offsetRange.state == RecordState.ACQUIRED && nowNanos - offsetRange.lockDeadlineNanos >= 0,
+                offsetRange -> offsetRange.state == RecordState.ACQUIRED && nowNanos - offsetRange.deadlineNanos >= 0,
                 rules);
+    }
+
+    /** Deadlines are not stored, so a new leader lets each record that was delivered before wait again. */
+    public void restartBackoffs(DeliveryRules rules, long nowNanos) {
+        offsetRanges.all().forEach(offsetRange -> offsetRange.backOff(rules, nowNanos));
+    }
+
+    /** Makes the records available whose backoff has ended. */
+    public void expireBackoffs(long nowNanos) {
+        for (OffsetRange offsetRange : offsetRanges.all()) {
+            if (offsetRange.backsOff && nowNanos - offsetRange.deadlineNanos >= 0) {
+                offsetRange.unlock(RecordState.AVAILABLE, offsetRange.heldUntilWrite);
+            }
+        }
+        offsetRanges.normalize(written);
     }
 
     private long releaseIf(Predicate<OffsetRange> which, DeliveryRules rules) {
@@ -198,12 +215,12 @@ public final class InFlightRecords {
         return released;
     }
 
-    /** Returns the time until the first lock expires, or {@link Long#MAX_VALUE} without locks. */
+    /** Returns the time until the first lock or backoff expires, or {@link Long#MAX_VALUE} without any. */
     public long nanosUntilExpiry(long nowNanos) {
         long nanos = Long.MAX_VALUE;
         for (OffsetRange offsetRange : offsetRanges.all()) {
-            if (offsetRange.state == RecordState.ACQUIRED) {
-                nanos = Math.min(nanos, offsetRange.lockDeadlineNanos - nowNanos);
+            if (offsetRange.state == RecordState.ACQUIRED || offsetRange.backsOff) {
+                nanos = Math.min(nanos, offsetRange.deadlineNanos - nowNanos);
             }
         }
         return nanos;

@@ -24,7 +24,11 @@ final class OffsetRange {
     @Nullable
     String memberId;
 
-    long lockDeadlineNanos;
+    /** The end of the lock, or of the backoff. */
+    long deadlineNanos;
+
+    /** Whether an available range waits for its deadline. */
+    boolean backsOff;
 
     /** The write that makes the latest release or rejection durable. The range is not acted on before it. */
     long heldUntilWrite;
@@ -46,16 +50,17 @@ final class OffsetRange {
         return member.equals(memberId);
     }
 
-    /** Whether the range has this state, and does not wait for a write after {@code written}. */
+    /** Whether the range has this state, and waits for neither a backoff nor a write after {@code written}. */
     boolean isSettled(RecordState wanted, long written) {
-        return state == wanted && heldUntilWrite <= written;
+        return state == wanted && heldUntilWrite <= written && !backsOff;
     }
 
     /** Moves to any state other than ACQUIRED. */
     void unlock(RecordState next, long heldUntil) {
         state = next;
         memberId = null;
-        lockDeadlineNanos = 0;
+        deadlineNanos = 0;
+        backsOff = false;
         heldUntilWrite = next.isComplete() ? 0 : heldUntil;
         if (next.isComplete()) {
             deliveryCount = 0;
@@ -66,14 +71,23 @@ final class OffsetRange {
         }
     }
 
+    /** Delays the next delivery, if there was one before and there is another. */
+    void backOff(DeliveryRules rules, long nowNanos) {
+        if (state == RecordState.AVAILABLE && deliveryCount > 0 && rules.retryBackoffMs() > 0) {
+            backsOff = true;
+            deadlineNanos = nowNanos + rules.backoffNanos(deliveryCount);
+        }
+    }
+
     /** Ends this range before {@code offset}, and returns the rest. */
     OffsetRange splitAt(long offset) {
         OffsetRange rest = new OffsetRange(offset, last, state, deliveryCount);
         rest.origin = origin;
         rest.memberId = memberId;
-        rest.lockDeadlineNanos = lockDeadlineNanos;
+        rest.deadlineNanos = deadlineNanos;
         rest.heldUntilWrite = heldUntilWrite;
         rest.rejected = rejected;
+        rest.backsOff = backsOff;
         last = offset - 1;
         return rest;
     }
@@ -83,8 +97,9 @@ final class OffsetRange {
                 && deliveryCount == next.deliveryCount
                 && origin == next.origin
                 && Objects.equals(memberId, next.memberId)
-                && lockDeadlineNanos == next.lockDeadlineNanos
+                && deadlineNanos == next.deadlineNanos
                 && Math.max(heldUntilWrite, written) == Math.max(next.heldUntilWrite, written)
-                && rejected == next.rejected;
+                && rejected == next.rejected
+                && backsOff == next.backsOff;
     }
 }

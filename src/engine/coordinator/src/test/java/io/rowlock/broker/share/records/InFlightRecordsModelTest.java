@@ -46,8 +46,8 @@ class InFlightRecordsModelTest {
 
         History(Random random) {
             this.random = random;
-            this.rules =
-                    new DeliveryRules(20, 2 + random.nextInt(5), 10 + random.nextInt(40), true, random.nextBoolean());
+            this.rules = new DeliveryRules(
+                    20, 2 + random.nextInt(5), 10 + random.nextInt(40), true, random.nextBoolean(), 0);
             for (int first = 0, last; first < OFFSETS; first = last + 1) {
                 last = Math.min(OFFSETS - 1, first + random.nextInt(BATCH_MAX));
                 // Kind 0 is a compaction gap, and kind 1 an aborted batch.

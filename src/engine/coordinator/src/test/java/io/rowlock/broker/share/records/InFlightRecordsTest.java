@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class InFlightRecordsTest {
     private static final long LOCK = 1_000;
 
-    private DeliveryRules rules = new DeliveryRules(LOCK, 5, 100, true, false);
+    private DeliveryRules rules = new DeliveryRules(LOCK, 5, 100, true, false, 0);
     private InFlightRecords records = new InFlightRecords(0);
     private List<LogBatch> log = batchesOf(10);
 
@@ -105,7 +105,7 @@ class InFlightRecordsTest {
         assertThat(records.expireLocks(rules, LOCK)).isEqualTo(8);
         assertThat(records.nanosUntilExpiry(LOCK)).isEqualTo(LOCK / 2);
         assertThat(acknowledge(3, 4, ACCEPT)).isEqualTo(ErrorCode.INVALID_RECORD_STATE);
-        rules = new DeliveryRules(LOCK, 5, 100, false, false);
+        rules = new DeliveryRules(LOCK, 5, 100, false, false, 0);
         assertThat(acknowledge(2, 3, RENEW)).isEqualTo(ErrorCode.INVALID_RECORD_STATE);
         assertThat(acknowledge(2, 3, ACCEPT)).isEqualTo(ErrorCode.NONE);
     }
@@ -136,7 +136,7 @@ class InFlightRecordsTest {
 
     @Test
     void aDeadLetterFollowsTheDurableRejectionAndSurvivesAReload() {
-        rules = new DeliveryRules(LOCK, 5, 100, true, true);
+        rules = new DeliveryRules(LOCK, 5, 100, true, true, 0);
         acquire(10);
         acknowledge(0, 0, REJECT);
         assertThat(records.deadLetters(10)).isEmpty();
@@ -158,5 +158,36 @@ class InFlightRecordsTest {
         assertThat(records.isDirty()).isTrue();
         assertThat(acquire(5)).isEqualTo("20-21x1 25-29x1");
         assertThat(new InFlightRecords(stored, 15, rules).startOffset()).isEqualTo(15);
+    }
+
+    @Test
+    void aReleasedRecordWaitsTwiceAsLongEachTimeWhileOthersContinue() {
+        rules = new DeliveryRules(LOCK, 5, 100, true, false, 20_000);
+        log = batchesOf(1);
+        int delivery = 0;
+        for (int seconds : List.of(20, 40, 60, 60)) {
+            assertThat(acquire(1)).isEqualTo("0-0x" + ++delivery);
+            acknowledge(0, 0, Acknowledgement.Type.RELEASE);
+            write();
+            long due = LOCK / 2 + seconds * 1_000_000_000L;
+            assertThat(records.nanosUntilExpiry(0)).isEqualTo(due);
+            records.expireBackoffs(due - 1);
+            assertThat(acquire(1)).isEqualTo(delivery + "-" + delivery + "x1");
+            acknowledge(delivery, delivery, Acknowledgement.Type.ACCEPT);
+            records.expireBackoffs(due);
+        }
+    }
+
+    @Test
+    void aNewLeaderWaitsByTheStoredDeliveryCount() {
+        rules = new DeliveryRules(LOCK, 5, 100, true, false, 1);
+        acquire(10);
+        acknowledge(0, 4, Acknowledgement.Type.RELEASE);
+        records = new InFlightRecords(write(), 300, rules);
+        records.restartBackoffs(rules, 0);
+
+        assertThat(acquire(5)).isEqualTo("5-9x1");
+        records.expireBackoffs(1_000_000);
+        assertThat(acquire(5)).isEqualTo("0-4x2");
     }
 }

@@ -82,6 +82,14 @@ public final class GroupConfigs {
             GroupSetting.of(Setting.named("share.renew.acknowledge.enable", BOOLEAN, "true")
                     .documented("Whether members may renew the locks of their records."));
 
+    /** Kafka lacks this setting, so only groups that set it describe it. */
+    static final GroupSetting RETRY_BACKOFF = GroupSetting.of(
+                    Setting.named("share.retry.backoff.ms", INT, "0")
+                            .validatedBy(ValueRule.between(0, GroupSettings.Share.RETRY_BACKOFF_MS_MAX))
+                            .documented(
+                                    "How long a released record waits for its next delivery, in milliseconds. The time doubles with each delivery, up to 60000."))
+            .asInternal();
+
     static final GroupSetting DEAD_LETTER_TOPIC = GroupSetting.of(Setting.named(
                     "errors.deadletterqueue.topic.name", STRING, "")
             .validatedBy(value ->
@@ -158,6 +166,7 @@ public final class GroupConfigs {
             AUTO_OFFSET_RESET,
             ISOLATION_LEVEL,
             RENEW_ENABLE,
+            RETRY_BACKOFF,
             DEAD_LETTER_TOPIC,
             DEAD_LETTER_COPY,
             STANDBY_REPLICAS,

@@ -91,7 +91,8 @@ public final class GroupDefaults {
                                 Boolean.parseBoolean(value(GroupConfigs.DEAD_LETTER_COPY, own)),
                                 broker(GroupConfigs.DEAD_LETTER_PREFIX),
                                 Boolean.parseBoolean(broker(GroupConfigs.DEAD_LETTER_AUTO_CREATE))),
-                        Integer.parseInt(broker(GroupConfigs.MAX_SHARE_SESSIONS))),
+                        Integer.parseInt(broker(GroupConfigs.MAX_SHARE_SESSIONS)),
+                        number(GroupConfigs.RETRY_BACKOFF, own)),
                 new GroupSettings.Streams(
                         membership(MembershipConfigs.STREAMS, own),
                         number(GroupConfigs.STANDBY_REPLICAS, own),

@@ -39,7 +39,12 @@ public record GroupSettings(Consumer consumer, Share share, Streams streams) {
             boolean readCommitted,
             boolean renewEnabled,
             DeadLetters deadLetters,
-            int maxShareSessions) {}
+            int maxShareSessions,
+            int retryBackoffMs) {
+
+        /** A waiting record holds the window of in-flight records, so later ones may wait as long. */
+        public static final int RETRY_BACKOFF_MS_MAX = 60_000;
+    }
 
     /**
      * The dead-letter settings of a share group (KIP-1191). The topic must also have {@code errors.deadletterqueue.group.enable}.

@@ -36,7 +36,8 @@ class GroupDefaultsTest {
                                 false,
                                 true,
                                 new DeadLetters(null, false, "dlq.", false),
-                                2_000),
+                                2_000,
+                                0),
                         new GroupSettings.Streams(unlimited, 0, 2, 3_000, 60_000, 10_000, List.of())));
     }
 
