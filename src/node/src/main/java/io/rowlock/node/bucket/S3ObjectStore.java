@@ -9,8 +9,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
@@ -29,6 +32,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.ChecksumAlgorithm;
 import software.amazon.awssdk.services.s3.model.CopyObjectRequest;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
@@ -45,6 +49,8 @@ import software.amazon.awssdk.utils.Md5Utils;
 /** A prefix in a bucket of an S3 server. The first request creates the SDK's client, so that opening can neither block nor fail. */
 final class S3ObjectStore implements ObjectStore {
 
+    private static final System.Logger LOG = System.getLogger(S3ObjectStore.class.getName());
+
     /** The time for a call with all its attempts, besides the time for its bytes. */
     private static final Duration BASE_TIMEOUT = Duration.ofSeconds(45);
 
@@ -55,6 +61,12 @@ final class S3ObjectStore implements ObjectStore {
     private static final int NOT_IMPLEMENTED = 501;
     private static final String NO_SUCH_KEY = "NoSuchKey";
 
+    /** MD5 takes as much CPU time as storing the records, so uploads of this size use CRC32C if the server can. */
+    private static final int CRC_BYTES_MIN = 1 << 20;
+
+    /** An upload with CRC32C may also have failed because of an outage. */
+    private static final Duration CRC_PAUSE = Duration.ofHours(1);
+
     private final BucketSettings settings;
     private final BucketUrl.S3 url;
     private final LongFunction<Duration> timeouts;
@@ -63,6 +75,7 @@ final class S3ObjectStore implements ObjectStore {
     private final Object creation = new Object();
     private volatile @Nullable S3Client client;
     private volatile boolean closed;
+    private volatile long nextCrcAttemptNanos = clock.monotonicNanos();
 
     /** @param timeouts the time limit of a call, by the bytes that it may transfer */
     S3ObjectStore(BucketSettings settings, BucketUrl.S3 url, LongFunction<Duration> timeouts) {
@@ -81,6 +94,52 @@ final class S3ObjectStore implements ObjectStore {
 
     @Override
     public void put(String key, List<byte[]> parts) throws IOException {
+        boolean triesCrc = clock.monotonicNanos() - nextCrcAttemptNanos >= 0 && sizeOf(parts) >= CRC_BYTES_MIN;
+        if (!triesCrc || !send("write " + key + " to", null, s3 -> putWithCrc(s3, key, parts))) {
+            putWithMd5(key, parts);
+            if (triesCrc) {
+                nextCrcAttemptNanos = clock.monotonicNanos() + CRC_PAUSE.toNanos();
+            }
+        }
+    }
+
+    /** Returns false unless the server confirms the checksum. Some servers reject its header, and some ignore it. */
+    private boolean putWithCrc(S3Client s3, String key, List<byte[]> parts) {
+        CRC32C crc = new CRC32C();
+        parts.forEach(crc::update);
+        String checksum = Base64.getEncoder()
+                .encodeToString(ByteBuffer.allocate(Integer.BYTES)
+                        .putInt((int) crc.getValue())
+                        .array());
+        PutObjectRequest request = PutObjectRequest.builder()
+                .bucket(url.bucket())
+                .key(url.prefix() + key)
+                .checksumAlgorithm(ChecksumAlgorithm.CRC32_C)
+                .checksumCRC32C(checksum)
+                .overrideConfiguration(timeoutFor(sizeOf(parts)))
+                .build();
+        try {
+            return checksum.equals(s3.putObject(request, bodyOf(parts)).checksumCRC32C());
+        } catch (ApiCallTimeoutException e) {
+            throw e;
+        } catch (SdkException e) {
+            LOG.log(
+                    System.Logger.Level.DEBUG,
+                    "Repeating an upload with Content-MD5 after {0}",
+                    e.getClass().getSimpleName());
+            return false;
+        }
+    }
+
+    private static long sizeOf(List<byte[]> parts) {
+        return parts.stream().mapToLong(part -> part.length).sum();
+    }
+
+    private static RequestBody bodyOf(List<byte[]> parts) {
+        return RequestBody.fromContentProvider(() -> concatenate(parts), sizeOf(parts), "application/octet-stream");
+    }
+
+    private void putWithMd5(String key, List<byte[]> parts) throws IOException {
         String md5 = md5Of(parts);
         send("write " + key + " to", null, s3 -> {
             try {
@@ -114,17 +173,16 @@ final class S3ObjectStore implements ObjectStore {
     }
 
     private PutObjectResponse put(S3Client s3, String key, List<byte[]> parts, String md5, boolean withoutExpect) {
-        long size = parts.stream().mapToLong(part -> part.length).sum();
+
         PutObjectRequest request = PutObjectRequest.builder()
                 .bucket(url.bucket())
                 .key(url.prefix() + key)
                 .contentMD5(md5)
-                .overrideConfiguration(timeoutFor(size).toBuilder()
+                .overrideConfiguration(timeoutFor(sizeOf(parts)).toBuilder()
                         .headers(withoutExpect ? Map.of(S3Clients.WITHOUT_EXPECT, List.of("true")) : Map.of())
                         .build())
                 .build();
-        return s3.putObject(
-                request, RequestBody.fromContentProvider(() -> concatenate(parts), size, "application/octet-stream"));
+        return s3.putObject(request, bodyOf(parts));
     }
 
     /** Object Lock requires a checksum, and this is the one that all servers know. It also makes them reject an upload that was damaged on its way. */

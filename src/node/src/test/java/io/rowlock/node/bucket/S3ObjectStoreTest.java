@@ -301,4 +301,26 @@ class S3ObjectStoreTest {
         assertThatThrownBy(() -> store.list("", "")).hasMessageContaining("is closed");
         assertThat(requests).isEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"200, true, crc crc", "200, false, crc md5 md5", "400, false, crc md5 md5", "501, false, crc md5 md5"})
+    void aLargeUploadUsesMd5UnlessTheServerConfirmsItsCrc(int status, boolean confirms, String expected)
+            throws IOException {
+        String header = "x-amz-checksum-crc32c";
+        handler = exchange -> {
+            String crc = exchange.getRequestHeaders().getFirst(header);
+            if (confirms) {
+                exchange.getResponseHeaders().add(header, crc);
+            }
+            respond(exchange, crc == null ? 200 : status, "");
+        };
+        store.put("one", List.of(new byte[1 << 20]));
+        store.put("two", List.of(new byte[1 << 20]));
+
+        assertThat(requests)
+                .map(request -> request.headers().containsKey("Content-MD5") ? "md5" : "crc")
+                .containsExactly(expected.split(" "));
+        assertThat(requests)
+                .allMatch(request -> "1048576".equals(request.headers().getFirst("Content-Length")));
+    }
 }
