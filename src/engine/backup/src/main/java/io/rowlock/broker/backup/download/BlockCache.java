@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -77,12 +78,13 @@ final class BlockCache {
     }
 
     /** Blocks on the disk. */
-    void add(PartitionId partition, long start, ByteBuf batches, ChunkFooter footer, long chunkEnd) throws IOException {
+    void add(PartitionId partition, long start, ByteBuf batches, ChunkFooter footer, List<Long> following)
+            throws IOException {
         prepare();
         Path path = directory.resolve(Long.toString(files.incrementAndGet()));
         CachedBlock block;
         try {
-            block = new CachedBlock(environment, path, partition, start, batches, footer, chunkEnd);
+            block = new CachedBlock(environment, path, partition, start, batches, footer, following);
         } catch (IOException e) {
             drop(used -> true);
             environment.disk().deleteIfExists(path);

@@ -33,7 +33,7 @@ final class CachedBlock {
     final long end;
     final int size;
 
-    /** The offsets at which the next blocks begin. */
+    /** The offsets at which the next blocks begin. The loader may still add some. */
     final List<Long> following;
 
     private final BatchFile file;
@@ -49,7 +49,7 @@ final class CachedBlock {
             long start,
             ByteBuf batches,
             ChunkFooter footer,
-            long chunkEnd)
+            List<Long> following)
             throws IOException {
         this.partition = partition;
         this.start = start;
@@ -67,12 +67,7 @@ final class CachedBlock {
         this.aborted = footer.aborted().stream()
                 .filter(each -> each.lastOffset() >= start && each.firstOffset() < end)
                 .toList();
-        this.following = footer.blocks().stream()
-                .map(block -> Math.min(block.end(), chunkEnd))
-                .filter(next -> next >= end)
-                .distinct()
-                .limit(3)
-                .toList();
+        this.following = following;
         try (DiskFile target = environment.disk().openOrCreate(path)) {
             target.write(0, batches.nioBuffer());
         }

@@ -1,19 +1,13 @@
 package io.rowlock.broker.backup.download;
 
-import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
-import io.rowlock.broker.backup.format.Bucket;
-import io.rowlock.broker.backup.format.ChunkFooter;
-import io.rowlock.broker.backup.format.Extent;
-import io.rowlock.broker.backup.format.ExtentTree;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.remote.PartitionRead;
 import io.rowlock.log.ReadResult;
 import io.rowlock.ports.async.OutageLogger;
-import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,7 +15,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +30,6 @@ final class EvictedReads {
     /** One partition's readers leave threads for the others. */
     private static final int DOWNLOADS_PER_PARTITION = 4;
 
-    private static final int FOOTERS_MAX = 256;
-
     /** Only a read shows that reads work again, and none may follow. */
     private static final Duration FAILURE_REPORTED_FOR = Duration.ofMinutes(1);
 
@@ -46,17 +37,18 @@ final class EvictedReads {
 
     private final BucketContext node;
     private final BlockCache cache;
+    private final BlockLoader loader;
     private final OutageLogger outage;
     private volatile long failedAtNanos;
 
     // Guarded by this object's lock.
     private final Map<PartitionId, Map<Long, CompletionStage<Void>>> downloads = new HashMap<>();
     private final Set<Position> failed = new HashSet<>();
-    private final Map<Extent, ChunkFooter> footers = new LinkedHashMap<>();
 
     EvictedReads(BucketContext node, BlockCache cache) {
         this.node = node;
         this.cache = cache;
+        this.loader = new BlockLoader(node, cache);
         this.outage = new OutageLogger(node.clock(), LOG, "Reading evicted records");
     }
 
@@ -141,7 +133,10 @@ final class EvictedReads {
         }
         CompletableFuture<Void> done = new CompletableFuture<>();
         running.put(offset, done);
-        node.run(node.config().pools().downloads(), () -> load(partition, index, offset))
+        node.run(node.config().pools().downloads(), () -> {
+                    loader.load(partition, index, offset);
+                    return true;
+                })
                 .exceptionallyCompose(failure -> {
                     synchronized (this) {
                         outage.failed(failure);
@@ -166,47 +161,5 @@ final class EvictedReads {
         } else {
             failed.add(position);
         }
-    }
-
-    private boolean load(PartitionId partition, PartitionIndex index, long offset) throws IOException {
-        Bucket bucket = node.bucket();
-        ExtentTree tree = new ExtentTree(bucket, partition);
-        for (long from = offset; ; ) {
-            Extent chunk = tree.chunkAt(index, from);
-            if (chunk == null) {
-                throw new IOException(
-                        "the bucket has no record at or after offset " + offset + " of partition " + partition);
-            }
-            ChunkFooter footer = footer(bucket, partition, chunk);
-            ChunkFooter.Block block = Objects.requireNonNull(footer.blockAt(from));
-            ByteBuf batches = bucket.readBlock(partition, chunk, block);
-            if (batches.isReadable()) {
-                cache.add(
-                        partition,
-                        Math.min(offset, new RecordBatch(batches, 0).baseOffset()),
-                        batches,
-                        footer,
-                        chunk.end());
-                return true;
-            }
-            from = chunk.end();
-        }
-    }
-
-    private ChunkFooter footer(Bucket bucket, PartitionId partition, Extent chunk) throws IOException {
-        synchronized (this) {
-            ChunkFooter known = footers.get(chunk);
-            if (known != null) {
-                return known;
-            }
-        }
-        ChunkFooter footer = bucket.readFooter(partition, chunk);
-        synchronized (this) {
-            if (footers.size() >= FOOTERS_MAX) {
-                footers.remove(footers.keySet().iterator().next());
-            }
-            footers.put(chunk, footer);
-        }
-        return footer;
     }
 }

@@ -9,8 +9,10 @@ import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,8 +181,28 @@ public final class Bucket {
 
     /** Returns the block's batches below the chunk's end. */
     public ByteBuf readBlock(PartitionId partition, Extent chunk, ChunkFooter.Block block) throws IOException {
-        ByteBuf batches = Unpooled.wrappedBuffer(
-                readChecked(keys.extent(partition, chunk), block.position(), block.size(), block.crc()));
+        return belowEnd(
+                readChecked(keys.extent(partition, chunk), block.position(), block.size(), block.crc()), chunk, block);
+    }
+
+    /** The batches of one block, and the footer of their chunk. */
+    public record BlockRead(ChunkFooter footer, ByteBuf batches) {}
+
+    /** Reads the whole chunk in one request, and returns the block for an offset below its end. */
+    public BlockRead readSmallChunk(PartitionId partition, Extent chunk, long offset) throws IOException {
+        String key = keys.extent(partition, chunk);
+        ObjectId object = chunk.object();
+        byte[] whole = get(key, 0, object.size());
+        ChunkFooter footer = Encoding.decode(
+                checkedPart(whole, key, object.size() - object.checkedBytes(), object.checkedBytes(), object.crc()),
+                ChunkFooter::read);
+        ChunkFooter.Block block = Objects.requireNonNull(footer.blockAt(offset));
+        return new BlockRead(
+                footer, belowEnd(checkedPart(whole, key, block.position(), block.size(), block.crc()), chunk, block));
+    }
+
+    private static ByteBuf belowEnd(byte[] bytes, Extent chunk, ChunkFooter.Block block) {
+        ByteBuf batches = Unpooled.wrappedBuffer(bytes);
         if (block.end() > chunk.end()) {
             int at = 0;
             while (new RecordBatch(batches, at).nextOffset() <= chunk.end()) {
@@ -196,7 +218,19 @@ public final class Bucket {
     }
 
     private byte[] readChecked(String key, int position, int length, int crc) throws IOException {
-        byte[] bytes = length == 0 ? new byte[0] : get(key, position, length);
+        return checked(length == 0 ? new byte[0] : get(key, position, length), key, position, length, crc);
+    }
+
+    private byte[] checkedPart(byte[] whole, String key, int position, int length, int crc) throws IOException {
+        return checked(
+                whole.length < position + length ? new byte[0] : Arrays.copyOfRange(whole, position, position + length),
+                key,
+                position,
+                length,
+                crc);
+    }
+
+    private byte[] checked(byte[] bytes, String key, int position, int length, int crc) throws IOException {
         if (bytes.length != length || Encoding.crc(bytes) != crc) {
             throw damaged(key, BAD_CHECKSUM + " in the bytes from " + position + " to " + (position + length));
         }

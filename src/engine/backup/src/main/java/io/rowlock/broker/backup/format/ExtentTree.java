@@ -20,6 +20,12 @@ public final class ExtentTree {
         void visit(Extent extent) throws IOException;
     }
 
+    /** Returns the extents that a page lists. */
+    public interface PageReader {
+        List<Extent> read(Extent page) throws IOException;
+    }
+
+    private final PageReader pages;
     private final Bucket bucket;
     private final PartitionId partition;
 
@@ -27,6 +33,11 @@ public final class ExtentTree {
     private final Map<Integer, Map.Entry<Extent, List<Extent>>> recent = new HashMap<>();
 
     public ExtentTree(Bucket bucket, PartitionId partition) {
+        this(bucket, partition, page -> bucket.readPage(partition, page));
+    }
+
+    public ExtentTree(Bucket bucket, PartitionId partition, PageReader pages) {
+        this.pages = pages;
         this.bucket = bucket;
         this.partition = partition;
     }
@@ -34,7 +45,7 @@ public final class ExtentTree {
     private List<Extent> children(Extent page) throws IOException {
         Map.Entry<Extent, List<Extent>> known = recent.get(page.level());
         if (known == null || !known.getKey().equals(page)) {
-            known = Map.entry(page, bucket.readPage(partition, page));
+            known = Map.entry(page, pages.read(page));
             recent.put(page.level(), known);
         }
         return known.getValue();
