@@ -44,9 +44,10 @@ final class SegmentListing {
             }
         }
         bases.sort(null);
-        transactionIndexes.retainAll(new HashSet<>(bases));
+        Set<Long> present = new HashSet<>(bases);
+        transactionIndexes.retainAll(present);
         for (String name : names) {
-            if (isLeftover(name, bases)) {
+            if (isLeftover(name, present)) {
                 disk.deleteIfExists(directory.resolve(name));
             }
         }
@@ -54,7 +55,7 @@ final class SegmentListing {
     }
 
     /** Whether the file is temporary, marked as deleted, or an index without a segment. */
-    private static boolean isLeftover(String name, List<Long> bases) {
+    private static boolean isLeftover(String name, Set<Long> bases) {
         long index = LogFiles.offsetOf(name, LogFiles.INDEX);
         long times = LogFiles.offsetOf(name, LogFiles.TIME_INDEX);
         long transactions = LogFiles.offsetOf(name, LogFiles.TRANSACTION_INDEX);
