@@ -11,16 +11,22 @@ import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.GroupStoreContract;
 import io.rowlock.broker.coordinator.store.GroupStoreFixture;
+import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.store.coordinator.PostgresCoordinatorStore;
 import io.rowlock.store.jdbc.Sql;
 import io.rowlock.store.metadata.PostgresMetadataStore;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
+import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -31,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class PostgresCoordinatorStoreTest implements GroupStoreContract {
 
     private final AgroalDataSource dataSource;
+    private final AgroalDataSource coordinatorSource;
     private final PostgresMetadataStore metadata;
     private final PostgresCoordinatorStore groups;
     private final PostgresCoordinatorStore second;
@@ -42,6 +49,7 @@ class PostgresCoordinatorStoreTest implements GroupStoreContract {
             PostgresMetadataStore metadata,
             PostgresCoordinatorStore groups) {
         this.dataSource = dataSource;
+        this.coordinatorSource = coordinatorSource;
         this.metadata = metadata;
         this.groups = groups;
         this.second = new PostgresCoordinatorStore(coordinatorSource);
@@ -50,6 +58,25 @@ class PostgresCoordinatorStoreTest implements GroupStoreContract {
     @BeforeEach
     void emptyTheCluster() throws SQLException {
         TestDatabase.empty(dataSource);
+    }
+
+    @Test
+    void anUnchangedOffsetIsWrittenAgainAfterASecondOrOnANewConnection() throws SQLException {
+        SimClock clock = new SimClock();
+        RecentCommits recent = new RecentCommits(clock);
+        Map<Integer, Long> held = held();
+        List<OffsetCommit> same = List.of(new OffsetCommit(new OffsetKey("g", topic("t"), 0), 7, -1, "", null, true));
+        List<Integer> written = new ArrayList<>();
+        for (AgroalDataSource source : List.of(coordinatorSource, dataSource)) {
+            try (Connection connection = source.getConnection()) {
+                for (int millis : List.of(0, 999, 1)) {
+                    clock.advance(Duration.ofMillis(millis));
+                    recent.write(connection, held, same);
+                    written.add(new Sql(connection).update("DELETE FROM rowlock.committed_offset"));
+                }
+            }
+        }
+        assertThat(written).containsExactly(1, 0, 1, 1, 0, 1);
     }
 
     /** With the plan for the small table, the last page would reach the statement timeout. */

@@ -79,7 +79,7 @@ class PostgresTransactionStoreTest extends TransactionStoreContract {
         List<TransactionSnapshot> decision = List.of(state(1, TransactionState.PREPARE_COMMIT));
         CompletionStage<TransactionStore.PendingResult> late = Sql.inTransaction(dataSource, sql -> {
             TransactionRows.write(sql, held, decision, MARK, 0);
-            PendingOffsetRows.resolve(sql, decision);
+            sql.update(PendingOffsetRows.RESOLVE, PendingOffsetRows.decisions(decision));
             return blocked(groups.transactions().addPendingOffsets(held, List.of(offsets(1, 10))));
         });
         assertThat(Wait.result(late).accepted()).isEmpty();

@@ -21,14 +21,15 @@ import io.rowlock.broker.coordinator.store.slot.SlotGrant;
 import io.rowlock.broker.coordinator.store.slot.SlotHolder;
 import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.ports.SystemClock;
 import io.rowlock.store.group.EpochGroupRows;
 import io.rowlock.store.group.GroupRows;
 import io.rowlock.store.group.GroupUpsert;
-import io.rowlock.store.group.OffsetCommitRows;
 import io.rowlock.store.group.OffsetCopyRows;
 import io.rowlock.store.group.OffsetRows;
 import io.rowlock.store.group.OffsetScan;
 import io.rowlock.store.group.PositionRows;
+import io.rowlock.store.group.RecentCommits;
 import io.rowlock.store.jdbc.Sql;
 import io.rowlock.store.jdbc.StandbyWait;
 import io.rowlock.store.jdbc.StoreThreads;
@@ -40,6 +41,7 @@ import io.rowlock.store.transaction.PostgresTransactionStore;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -69,6 +71,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
     private final AgroalDataSource source;
     private final StoreThreads writer;
     private final StoreThreads others;
+    private final RecentCommits recent = new RecentCommits(new SystemClock());
 
     @Inject
     public PostgresCoordinatorStore(@DataSource("coordinator") AgroalDataSource source) {
@@ -98,7 +101,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
 
     @Override
     public TransactionStore transactions() {
-        return new PostgresTransactionStore(source, writer, others);
+        return new PostgresTransactionStore(source, writer, others, recent);
     }
 
     @Override
@@ -161,12 +164,17 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
 
     @Override
     public CompletionStage<OffsetCopy.Result> copyOffsets(Map<Integer, Long> held, List<OffsetCopy> copies) {
+        copies.forEach(copy -> recent.forget(copy.offsets()));
         return writer.callOnce(() -> Sql.inAutoCommit(source, sql -> OffsetCopyRows.write(sql, held, copies)));
     }
 
     @Override
     public CompletionStage<CommitResult> commitOffsets(Map<Integer, Long> held, List<OffsetCommit> commits) {
-        return writer.callOnce(() -> Sql.inAutoCommit(source, sql -> OffsetCommitRows.write(sql, held, commits)));
+        return writer.callOnce(() -> {
+            try (Connection connection = source.getConnection()) {
+                return recent.write(connection, held, commits);
+            }
+        });
     }
 
     @Override
@@ -181,6 +189,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
 
     @Override
     public CompletionStage<Set<Integer>> deleteOffsets(Map<Integer, Long> held, List<OffsetKey> offsets) {
+        recent.forgetAll();
         return writer.callOnce(() -> {
             offsets.forEach(key -> WriteValidator.checkGroup(held, key.groupId()));
             return Sql.inAutoCommit(source, sql -> OffsetRows.delete(sql, held, offsets));
@@ -189,6 +198,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
 
     @Override
     public CompletionStage<Set<Integer>> deleteGroups(Map<Integer, Long> held, Set<String> groupIds) {
+        recent.forgetAll();
         return writer.callOnce(() -> {
             groupIds.forEach(id -> WriteValidator.checkGroup(held, id));
             return Sql.inAutoCommit(source, sql -> GroupRows.delete(sql, held, groupIds));
@@ -197,6 +207,7 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
 
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
+        recent.forgetAll();
         return others.callOnce(() -> {
             // Positions have no slot, so the holder of one slot purges them all.
             if (held.containsKey(CoordinatorSlots.first(CoordinatorSlots.countOf(held.keySet())))) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The SQL that commits offsets. The first attempt assumes that all groups and topics exist, which is nearly always true
  * and halves the work. After a foreign key violation, the retry creates missing groups and skips missing topics.
  */
-public final class OffsetCommitRows {
+final class OffsetCommitRows {
 
     /** A further attempt is needed only if another topic or group is deleted during the statement. */
     private static final int ATTEMPTS = 5;
@@ -112,7 +112,7 @@ public final class OffsetCommitRows {
     private OffsetCommitRows() {}
 
     /** @param sql in auto-commit mode */
-    public static GroupStore.CommitResult write(Sql sql, Map<Integer, Long> held, List<OffsetCommit> commits) {
+    static GroupStore.CommitResult write(Sql sql, Map<Integer, Long> held, List<OffsetCommit> commits) {
         Written written = writeOffsets(sql, held, WriteValidator.lastPerKey(held, commits));
         return written.mayHavePositions() ? PositionRows.apply(sql, held, commits, written.result()) : written.result();
     }

@@ -132,10 +132,12 @@ public record Sql(Connection connection) {
         }
     }
 
+    /** Statements without results may follow the query, and share its round trip. */
     public void forEach(String sql, RowConsumer consumer, Object... parameters) {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, 0, Arrays.asList(parameters));
-            try (ResultSet rows = statement.executeQuery()) {
+            statement.execute();
+            try (ResultSet rows = statement.getResultSet()) {
                 CommitWarnings.requireConfirmed(statement.getWarnings());
                 while (rows.next()) {
                     consumer.accept(rows);

@@ -11,7 +11,7 @@ public final class SqlTransaction {
     /** The statements of a transaction. */
     public interface Work<T> {
 
-        /** @param connection not in auto-commit mode. Do not close, commit or roll back */
+        /** @param connection not in auto-commit mode. Do not close it or roll back. Only the last statement may commit */
         T on(Connection connection) throws SQLException;
     }
 

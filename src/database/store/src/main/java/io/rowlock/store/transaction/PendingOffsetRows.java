@@ -86,12 +86,16 @@ final class PendingOffsetRows {
             """;
 
     /**
-     * Locks groups and topics before the offsets, as their deletion does. The counts make PostgreSQL take those locks
-     * first.
+     * Commits or drops the pending offsets of those {@link #decisions} that this SQL transaction has written. The others have lost their slot.
+     * Locks groups and topics before the offsets, as their deletion does. The counts make PostgreSQL take those locks first.
      */
-    private static final String RESOLVE = """
-            WITH affected AS MATERIALIZED (
-                SELECT group_id, topic_id FROM rowlock.pending_offset WHERE producer_id = ANY (?)
+    static final String RESOLVE = """
+            WITH decided AS MATERIALIZED (
+                SELECT d.* FROM unnest(?::text[], ?::bigint[], ?::boolean[]) AS d (transactional_id, producer_id, commits)
+                WHERE pg_current_xact_id()::xid = (
+                    SELECT t.xmin FROM rowlock.producer_transaction AS t WHERE t.transactional_id = d.transactional_id)
+            ), affected AS MATERIALIZED (
+                SELECT group_id, topic_id FROM rowlock.pending_offset WHERE producer_id = ANY (ARRAY(SELECT producer_id FROM decided))
             ), locked_group AS MATERIALIZED (
                 SELECT FROM rowlock.consumer_group WHERE group_id = ANY (ARRAY(SELECT group_id FROM affected))
                 ORDER BY group_id
@@ -102,7 +106,7 @@ final class PendingOffsetRows {
                 FOR KEY SHARE
             ), resolved AS (
                 DELETE FROM rowlock.pending_offset
-                WHERE producer_id = ANY (?) AND (SELECT count(*) FROM locked_group) + (SELECT count(*) FROM locked_topic) > 0
+                WHERE producer_id = ANY (ARRAY(SELECT producer_id FROM decided)) AND (SELECT count(*) FROM locked_group) + (SELECT count(*) FROM locked_topic) > 0
                 RETURNING *
             )
             INSERT INTO rowlock.committed_offset AS o (
@@ -110,7 +114,7 @@ final class PendingOffsetRows {
             SELECT DISTINCT ON (group_id, topic_id, partition_index)
                 group_id, topic_id, partition_index, pending_offset, leader_epoch, metadata, accepted_at
             FROM resolved
-            WHERE producer_id = ANY (?)
+            WHERE producer_id = ANY (ARRAY(SELECT producer_id FROM decided WHERE commits))
             ORDER BY group_id, topic_id, partition_index, accepted_at DESC
             ON CONFLICT (group_id, topic_id, partition_index) DO UPDATE
             SET committed_offset = excluded.committed_offset,
@@ -163,14 +167,13 @@ final class PendingOffsetRows {
                         .collect(Collectors.toSet()));
     }
 
-    /**
-     * Commits or drops the pending offsets. An earlier statement of the same SQL transaction must have locked the rows
-     * of {@code decided}. A single statement would not see the offsets that were added while it waited for that lock.
-     */
-    static void resolve(Sql sql, List<TransactionSnapshot> decided) {
-        long[] all = Sql.longs(decided, TransactionSnapshot::markerProducerId);
-        List<TransactionSnapshot> commits =
-                decided.stream().filter(each -> each.state().isCommit()).toList();
-        sql.update(RESOLVE, all, all, Sql.longs(commits, TransactionSnapshot::markerProducerId));
+    /** The parameters of {@link #RESOLVE}. */
+    static Sql.Parameters decisions(List<TransactionSnapshot> rows) {
+        List<TransactionSnapshot> decided =
+                rows.stream().filter(each -> each.state().isPrepared()).toList();
+        return Sql.parameters(
+                Sql.storedIds(decided, TransactionSnapshot::transactionalId),
+                Sql.longs(decided, TransactionSnapshot::markerProducerId),
+                Sql.column("bool", decided, each -> each.state().isCommit()));
     }
 }

@@ -3,11 +3,11 @@ package io.rowlock.store.transaction;
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.broker.cluster.store.WriteSequence;
 import io.rowlock.broker.coordinator.store.WriteValidator;
-import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.broker.coordinator.store.transaction.TransactionalOffsets;
+import io.rowlock.store.group.RecentCommits;
 import io.rowlock.store.jdbc.Sql;
 import io.rowlock.store.jdbc.StandbyWait;
 import io.rowlock.store.jdbc.StoreThreads;
@@ -17,7 +17,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** The {@link TransactionStore} in PostgreSQL, on the connections and threads of the coordinator store. */
-public record PostgresTransactionStore(AgroalDataSource source, StoreThreads writer, StoreThreads others)
+public record PostgresTransactionStore(
+        AgroalDataSource source, StoreThreads writer, StoreThreads others, RecentCommits recent)
         implements TransactionStore {
 
     @Override
@@ -43,16 +44,7 @@ public record PostgresTransactionStore(AgroalDataSource source, StoreThreads wri
             if (transactions.stream().noneMatch(each -> each.state().isPrepared())) {
                 return Sql.inAutoCommit(source, sql -> TransactionRows.write(sql, held, transactions, mark, confirmed));
             }
-            return Sql.inTransaction(source, sql -> {
-                Set<Integer> lost = TransactionRows.write(sql, held, transactions, mark, confirmed);
-                PendingOffsetRows.resolve(
-                        sql,
-                        transactions.stream()
-                                .filter(each -> each.state().isPrepared()
-                                        && !lost.contains(CoordinatorSlots.of(each.transactionalId(), lost)))
-                                .toList());
-                return lost;
-            });
+            return Sql.inTransaction(source, sql -> TransactionRows.decide(sql, held, transactions, mark, confirmed));
         });
     }
 
@@ -64,6 +56,7 @@ public record PostgresTransactionStore(AgroalDataSource source, StoreThreads wri
     @Override
     public CompletionStage<PendingResult> addPendingOffsets(
             Map<Integer, Long> held, List<TransactionalOffsets> requests) {
+        requests.forEach(request -> recent.forget(request.offsets()));
         return writer.callOnce(() -> {
             WriteValidator.checkOffsets(held, requests);
             return Sql.inAutoCommit(source, sql -> PendingOffsetRows.add(sql, held, requests));

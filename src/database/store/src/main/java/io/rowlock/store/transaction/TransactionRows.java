@@ -87,6 +87,12 @@ final class TransactionRows {
             SELECT slot FROM owned WHERE EXISTS (SELECT FROM marked)
             """;
 
+    /**
+     * Takes one round trip. The first statement locks the rows. It cannot resolve the offsets too, because it does not see those that are added
+     * while it waits for the locks.
+     */
+    private static final String DECIDE = String.join("; ", WRITE, PendingOffsetRows.RESOLVE, "COMMIT");
+
     private TransactionRows() {}
 
     /** Each slot has its own statement, so that a large takeover stays within the statement timeout and shares the connection. */
@@ -141,13 +147,22 @@ final class TransactionRows {
                 row.getLong("updated_at_ms"));
     }
 
-    /** Writes and thereby locks the rows. Returns the lost slots. */
+    /** Returns the lost slots. */
     static Set<Integer> write(
             Sql sql, Map<Integer, Long> held, List<TransactionSnapshot> rows, WriteSequence mark, long confirmed) {
+        return SlotRows.writeAndGetLost(sql, WRITE, held, parameters(held, rows, mark, confirmed));
+    }
+
+    /** Like {@link #write}, but also applies the decisions to their pending offsets, and commits. Call it in a transaction. */
+    static Set<Integer> decide(
+            Sql sql, Map<Integer, Long> held, List<TransactionSnapshot> rows, WriteSequence mark, long confirmed) {
         return SlotRows.writeAndGetLost(
-                sql,
-                WRITE,
-                held,
+                sql, DECIDE, held, parameters(held, rows, mark, confirmed), PendingOffsetRows.decisions(rows));
+    }
+
+    private static Sql.Parameters parameters(
+            Map<Integer, Long> held, List<TransactionSnapshot> rows, WriteSequence mark, long confirmed) {
+        return Sql.parameters(
                 mark.writer(),
                 mark.counter(),
                 confirmed,

@@ -16,12 +16,15 @@ import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.OffsetPage;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.testkit.wait.Wait;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -218,5 +221,32 @@ public interface CommittedOffsetContract extends GroupStoreFixture {
         assertThat(Wait.result(groups().writeGroups(held, List.of()))).isEmpty();
         assertThat(Wait.result(groups().deleteOffsets(held, List.of()))).isEmpty();
         assertThat(Wait.result(groups().deleteGroups(held, Set.of()))).isEmpty();
+    }
+
+    @Test
+    default void aRepeatedCommitOfAMemberUndoesEachChangeInBetween() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        OffsetCommit same = new OffsetCommit(new OffsetKey("g", topic, 0), 7, -1, "", null, true);
+        OffsetCommit other = commit("g", topic, 0, 8);
+        List<Supplier<CompletionStage<?>>> changes = List.of(
+                () -> groups().commitOffsets(held, List.of(same)),
+                () -> groups().commitOffsets(held, List.of(other)),
+                () -> groups().commitOffsets(held, List.of(other, same, other)),
+                () -> groups().deleteOffsets(held, List.of(same.key())),
+                () -> groups().deleteGroups(held, Set.of("g")),
+                () -> groups().expireOffsets(held, Duration.ZERO));
+        for (Supplier<CompletionStage<?>> change : changes) {
+            Wait.result(change.get());
+            Wait.result(groups().commitOffsets(held, List.of(same)));
+            assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
+        }
+        Wait.result(groups().commitOffsets(held, List.of(other, same)));
+        assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
+
+        Wait.result(secondGroups().commitOffsets(held(), List.of(other)));
+        assertThat(lost(groups().commitOffsets(held, List.of(same)))).contains(CoordinatorSlots.of("g"));
+        Wait.result(groups().commitOffsets(held(), List.of(same)));
+        assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
     }
 }

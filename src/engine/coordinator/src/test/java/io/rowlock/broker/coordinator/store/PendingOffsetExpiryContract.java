@@ -6,6 +6,7 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.committed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
+import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.coordinator.store.transaction.TransactionState;
@@ -66,6 +67,19 @@ public interface PendingOffsetExpiryContract extends GroupStoreFixture {
         assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
         write(held, TransactionState.PREPARE_COMMIT);
         assertThat(allGroups()).isEmpty();
+    }
+
+    @Test
+    default void aRepeatedCommitOfAMemberIsLaterThanAPendingOffset() {
+        UUID topic = topic("t");
+        Map<Integer, Long> held = held();
+        List<OffsetCommit> same = List.of(new OffsetCommit(new OffsetKey("g", topic, 0), 7, -1, "", null, true));
+        Wait.result(groups().commitOffsets(held, same));
+        begin(held, commit("g", topic, 0, 10));
+        Wait.result(groups().commitOffsets(held, same));
+        write(held, TransactionState.PREPARE_COMMIT);
+
+        assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
     }
 
     private void begin(Map<Integer, Long> held, OffsetCommit offset) {
