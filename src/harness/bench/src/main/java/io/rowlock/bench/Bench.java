@@ -6,6 +6,7 @@ import io.rowlock.bench.cluster.ClusterBenchmark;
 import io.rowlock.bench.comparison.ComparisonOptions;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.bench.comparison.Tuning;
+import io.rowlock.bench.failover.DamageBenchmark;
 import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.failover.SickDiskBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
@@ -15,6 +16,8 @@ import io.rowlock.bench.outbox.ScheduleBenchmark;
 import io.rowlock.bench.outbox.TableBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
 import io.rowlock.bench.report.ResultsPage;
+import io.rowlock.bench.retained.BackgroundBenchmark;
+import io.rowlock.bench.retained.TerabytesBenchmark;
 import io.rowlock.bench.scale.ApplyBenchmark;
 import io.rowlock.bench.scale.CompactionBenchmark;
 import io.rowlock.bench.scale.IdleGroupsBenchmark;
@@ -22,6 +25,9 @@ import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
 import io.rowlock.bench.schema.ValidationBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
+import io.rowlock.bench.service.DistanceBenchmark;
+import io.rowlock.bench.service.ServiceBenchmark;
+import io.rowlock.bench.service.SnapshotBenchmark;
 import io.rowlock.bench.startup.StartBenchmark;
 import io.rowlock.bench.transaction.TransactionBenchmark;
 import java.io.IOException;
@@ -59,6 +65,12 @@ public final class Bench {
                 case "schedule" -> ScheduleBenchmark.run(rest);
                 case "security" -> SecurityBenchmark.run(rest);
                 case "sick-disk" -> SickDiskBenchmark.run(rest);
+                case "damage" -> DamageBenchmark.run();
+                case "background" -> BackgroundBenchmark.run();
+                case "terabytes" -> TerabytesBenchmark.run();
+                case "services" -> ServiceBenchmark.run(rest);
+                case "distance" -> DistanceBenchmark.run(rest);
+                case "snapshot" -> SnapshotBenchmark.run();
                 case "start" -> StartBenchmark.run(rest);
                 case "table" -> TableBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
@@ -92,6 +104,12 @@ public final class Bench {
                 ScheduleBenchmark.USAGE,
                 SecurityBenchmark.USAGE,
                 SickDiskBenchmark.USAGE,
+                DamageBenchmark.USAGE,
+                BackgroundBenchmark.USAGE,
+                TerabytesBenchmark.USAGE,
+                ServiceBenchmark.USAGE,
+                DistanceBenchmark.USAGE,
+                SnapshotBenchmark.USAGE,
                 StartBenchmark.USAGE,
                 TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,

@@ -317,7 +317,10 @@ public record BenchTarget(
     }
 
     public void setGroupConfig(String group, String key, String value) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+        setConfig(new ConfigResource(ConfigResource.Type.GROUP, group), key, value);
+    }
+
+    public void setConfig(ConfigResource resource, String key, String value) {
         AlterConfigOp set = new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
         callAdmin(
                 "set " + key,

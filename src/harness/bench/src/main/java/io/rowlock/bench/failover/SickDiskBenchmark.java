@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public final class SickDiskBenchmark {
     public static final String USAGE = """
             sick-disk         measures writes on Rowlock and Kafka while one of three disks is slow or hangs
-              --seconds 90    how long each fault lasts
+              --seconds 40    how long each fault lasts
             """;
 
     private static final String TOPIC = "sick-disk";
@@ -48,7 +49,7 @@ public final class SickDiskBenchmark {
 
     public static void run(String... arguments) {
         Duration length = Duration.ofSeconds(
-                NumberOptions.parse(Map.of("--seconds", 90.0), arguments).integer("--seconds"));
+                NumberOptions.parse(Map.of("--seconds", 40.0), arguments).integer("--seconds"));
         if (!SickDisk.isSupported()) {
             throw new UsageException("sick-disk needs Linux and cc");
         }
@@ -60,50 +61,56 @@ public final class SickDiskBenchmark {
                 new Trial("syncs and writes take 500 ms", SLOW, SLOW),
                 new Trial("syncs hang", SickDisk.HANG, Duration.ZERO),
                 new Trial("syncs and writes hang", SickDisk.HANG, SickDisk.HANG))) {
-            RowlockCluster rowlock = RowlockCluster.direct(
-                    BenchTarget.freshHome("sick-disk-rowlock"), 3, LaunchMode.SAME_HEAP.heap(), id -> Map.of());
-            rowlock.enableDemotions();
-            measure(
-                    new BenchTarget("Rowlock", rowlock.nodes(), Optional::empty, MIN_ISR, rowlock::close),
-                    trial,
-                    length);
-            KafkaCluster kafka =
-                    KafkaCluster.in(BenchTarget.freshHome("sick-disk-kafka"), 3, LaunchMode.KAFKA_HEAP, Map.of());
-            measure(new BenchTarget("Kafka", kafka.nodes(), Optional::empty, MIN_ISR, kafka::close), trial, length);
+            onBothBrokers(target -> measure(target, trial, length));
+        }
+    }
+
+    /** Passes a new cluster of each broker, which is not started yet. */
+    static void onBothBrokers(Consumer<BenchTarget> trial) {
+        RowlockCluster rowlock = RowlockCluster.direct(
+                BenchTarget.freshHome("sick-disk-rowlock"), 3, LaunchMode.SAME_HEAP.heap(), id -> Map.of());
+        rowlock.enableDemotions();
+        try (BenchTarget target =
+                new BenchTarget("Rowlock", rowlock.nodes(), Optional::empty, MIN_ISR, rowlock::close)) {
+            trial.accept(target);
+        }
+        KafkaCluster kafka =
+                KafkaCluster.in(BenchTarget.freshHome("sick-disk-kafka"), 3, LaunchMode.KAFKA_HEAP, Map.of());
+        try (BenchTarget target = new BenchTarget("Kafka", kafka.nodes(), Optional::empty, MIN_ISR, kafka::close)) {
+            trial.accept(target);
         }
     }
 
     private static void measure(BenchTarget target, Trial trial, Duration length) {
-        try (target) {
-            SickDisk disk = new SickDisk(target.server());
-            target.servers().forEach(ServerProcess::launch);
-            target.servers().forEach(ServerProcess::awaitServing);
-            target.createTopic(TOPIC, PARTITIONS);
-            target.writeToEach(TOPIC, PARTITIONS);
-            Queue<Write> writes = new ConcurrentLinkedQueue<>();
-            try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
-                    Map.of("bootstrap.servers", target.bootstrap()),
-                    new ByteArraySerializer(),
-                    new ByteArraySerializer())) {
-                produce(producer, WARM_UP, new ConcurrentLinkedQueue<>());
-                producer.flush();
-                disk.delay(trial.sync(), trial.write());
-                produce(producer, length, writes);
-                disk.heal();
-            }
-            List<Write> delayed = writes.stream()
-                    .filter(write -> write.tookNanos() > NORMAL.toNanos())
-                    .toList();
-            System.out.printf(
-                    Locale.ROOT,
-                    "| %s | %s | %.2f s | %.0f %% | %.1f s | %d |%n",
-                    trial.title(),
-                    target.name(),
-                    writes.stream().mapToLong(Write::tookNanos).max().orElse(0) / 1e9,
-                    100.0 * delayed.size() / writes.size(),
-                    delayed.stream().mapToLong(Write::dueNanos).max().orElse(0) / 1e9,
-                    writes.stream().filter(Write::failed).count());
+
+        SickDisk disk = new SickDisk(target.server());
+        target.servers().forEach(ServerProcess::launch);
+        target.servers().forEach(ServerProcess::awaitServing);
+        target.createTopic(TOPIC, PARTITIONS);
+        target.writeToEach(TOPIC, PARTITIONS);
+        Queue<Write> writes = new ConcurrentLinkedQueue<>();
+        try (Producer<byte[], byte[]> producer = new KafkaProducer<>(
+                Map.of("bootstrap.servers", target.bootstrap()),
+                new ByteArraySerializer(),
+                new ByteArraySerializer())) {
+            produce(producer, WARM_UP, new ConcurrentLinkedQueue<>());
+            producer.flush();
+            disk.delay(trial.sync(), trial.write());
+            produce(producer, length, writes);
+            disk.heal();
         }
+        List<Write> delayed = writes.stream()
+                .filter(write -> write.tookNanos() > NORMAL.toNanos())
+                .toList();
+        System.out.printf(
+                Locale.ROOT,
+                "| %s | %s | %.2f s | %.0f %% | %.1f s | %d |%n",
+                trial.title(),
+                target.name(),
+                writes.stream().mapToLong(Write::tookNanos).max().orElse(0) / 1e9,
+                100.0 * delayed.size() / writes.size(),
+                delayed.stream().mapToLong(Write::dueNanos).max().orElse(0) / 1e9,
+                writes.stream().filter(Write::failed).count());
     }
 
     /** Times each write from when it was due, so that a blocked producer hides nothing. */

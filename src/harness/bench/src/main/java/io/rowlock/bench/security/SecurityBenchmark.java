@@ -3,8 +3,6 @@ package io.rowlock.bench.security;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.report.Spread;
-import io.rowlock.systemtest.process.CommandResult;
-import io.rowlock.systemtest.process.KafkaProcess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.port.FreePorts;
@@ -55,7 +53,6 @@ public final class SecurityBenchmark {
     private static final int QUOTA_RECORDS = 40_000;
 
     private final Path home = ProjectLayout.root().resolve("src/harness/bench/target/processes/security");
-    private final String keyStore = home.resolve("key.p12").toString();
     private final String password = UUID.randomUUID().toString();
 
     private SecurityBenchmark() {}
@@ -84,17 +81,17 @@ public final class SecurityBenchmark {
     }
 
     private void measureTls() throws ExecutionException, InterruptedException {
-        createKey();
+        TlsListeners tls = new TlsListeners(home);
         int tlsPort = FreePorts.take();
         int kafkaPort = FreePorts.take();
-        try (ServerProcess rowlock = rowlock("rowlock", tlsListener(tlsPort));
-                ServerProcess kafka = kafka(kafkaPort)) {
+        try (ServerProcess rowlock = rowlock("rowlock", tls.nodeSettings(tlsPort));
+                ServerProcess kafka = tls.kafka(kafkaPort)) {
             rowlock.start();
             kafka.start();
             compare(
                     "TLS, Rowlock to Kafka",
-                    new Transfers(rowlock, tls(tlsPort)),
-                    new Transfers(kafka, tls(kafkaPort)));
+                    new Transfers(rowlock, tls.clientSettings(tlsPort)),
+                    new Transfers(kafka, tls.clientSettings(kafkaPort)));
         }
     }
 
@@ -160,44 +157,10 @@ public final class SecurityBenchmark {
                 one.median() / other.median());
     }
 
-    private void createKey() {
-        CommandResult.of(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                        .toString(),
-                                "-genkeypair",
-                                "-keyalg",
-                                "RSA",
-                                "-dname",
-                                "CN=bench",
-                                "-ext",
-                                "san=ip:127.0.0.1",
-                                "-keystore",
-                                keyStore,
-                                "-storepass",
-                                password),
-                        "")
-                .expectSuccess();
-    }
-
     private RowlockProcess rowlock(String name, Map<String, String> settings) {
         RowlockProcess node = RowlockProcess.in(home.resolve(name), LaunchMode.SAME_HEAP.heap(), settings);
         node.set("rowlock.log.durability", "replicated");
         return node;
-    }
-
-    private Map<String, String> tlsListener(int port) {
-        return Map.of(
-                "rowlock.listeners.tls.port",
-                Integer.toString(port),
-                "rowlock.listeners.tls.protocol",
-                "SSL",
-                "rowlock.listeners.tls.tls-configuration-name",
-                "bench",
-                "quarkus.tls.bench.key-store.p12.path",
-                keyStore,
-                "quarkus.tls.bench.key-store.p12.password",
-                password);
     }
 
     private Map<String, String> saslListener(int port) {
@@ -207,41 +170,6 @@ public final class SecurityBenchmark {
                 "rowlock.security.admin.username", "admin",
                 "rowlock.security.admin.password", password,
                 "rowlock.broker.super.users", "User:ANONYMOUS");
-    }
-
-    private ServerProcess kafka(int tlsPort) {
-        List<Integer> ports = FreePorts.take(2);
-        return KafkaProcess.on(
-                ports.get(0),
-                ports.get(1),
-                home.resolve("kafka"),
-                LaunchMode.KAFKA_HEAP,
-                Map.of(
-                        "listeners",
-                        "PLAINTEXT://127.0.0.1:" + ports.get(0) + ",CONTROLLER://127.0.0.1:" + ports.get(1)
-                                + ",SSL://127.0.0.1:" + tlsPort,
-                        "listener.security.protocol.map",
-                        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL",
-                        "ssl.keystore.type",
-                        "PKCS12",
-                        "ssl.keystore.location",
-                        keyStore,
-                        "ssl.keystore.password",
-                        password));
-    }
-
-    private Map<String, Object> tls(int port) {
-        return Map.of(
-                "bootstrap.servers",
-                "127.0.0.1:" + port,
-                "security.protocol",
-                "SSL",
-                "ssl.truststore.type",
-                "PKCS12",
-                "ssl.truststore.location",
-                keyStore,
-                "ssl.truststore.password",
-                password);
     }
 
     private Map<String, Object> sasl(int port, String user) {

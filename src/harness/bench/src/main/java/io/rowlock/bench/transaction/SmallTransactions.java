@@ -1,6 +1,7 @@
 package io.rowlock.bench.transaction;
 
 import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.comparison.Load;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  * Stock producers that commit in a loop. A transaction has 1 record in each of 3 partitions, and 1 offset. All producers
  * use the same 3 partitions and the same group, and each has its own input partition.
  */
-final class SmallTransactions implements Load {
+public final class SmallTransactions implements Load {
 
     private static final int PARTITIONS = 3;
     private static final byte[] VALUE = new byte[100];
@@ -39,7 +40,7 @@ final class SmallTransactions implements Load {
     private final ConsumerGroupMetadata group;
     private final ExecutorService threads;
 
-    SmallTransactions(BenchTarget target, int count) {
+    public SmallTransactions(BenchTarget target, int count) {
         target.createTopic(input, count);
         target.createTopic(output, PARTITIONS);
         try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(

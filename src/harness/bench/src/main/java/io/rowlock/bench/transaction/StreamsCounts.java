@@ -1,6 +1,7 @@
 package io.rowlock.bench.transaction;
 
 import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.comparison.Load;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.streams.CountingApp;
 import java.io.IOException;

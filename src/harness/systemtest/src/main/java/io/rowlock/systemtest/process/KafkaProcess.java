@@ -61,6 +61,11 @@ public final class KafkaProcess extends ServerProcess {
         launcher = java(javaHome);
     }
 
+    /** Sets a line of {@code server.properties} before the first start. */
+    public void set(String name, String value) {
+        settings.put(name, value);
+    }
+
     /** Adds a listener, such as {@code SSL://127.0.0.1:9093}, before the first start. */
     public void addListener(String listener) {
         settings.merge("listeners", listener, (present, added) -> present + "," + added);
