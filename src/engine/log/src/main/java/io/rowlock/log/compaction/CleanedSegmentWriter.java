@@ -106,7 +106,7 @@ final class CleanedSegmentWriter implements Closeable {
         Segment segment = Segment.cleaned(environment, directory, baseOffset, size);
         if (aborted.count() > 0) {
             writeIndex(LogFiles.transactionIndex(directory, baseOffset), aborted.encode(0));
-            segment.onTransactionIndexFound();
+            segment.onTransactionIndexFound(aborted.count());
         }
         disk.syncDirectory(directory);
         return segment;

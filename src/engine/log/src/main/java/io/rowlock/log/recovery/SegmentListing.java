@@ -96,12 +96,18 @@ final class SegmentListing {
         return disk.exists(LogFiles.index(directory, base)) && disk.exists(LogFiles.timeIndex(directory, base));
     }
 
+    /** An empty file is right only after a truncation, so a scan has to confirm it. */
     private boolean hasTornTransactionIndex(long base) throws IOException {
         if (!transactionIndexes.contains(base)) {
             return false;
         }
+        long bytes = transactionIndexBytes(base);
+        return bytes == 0 || bytes % AbortedTransaction.BYTES != 0;
+    }
+
+    private long transactionIndexBytes(long base) throws IOException {
         try (DiskFile file = disk.openForRead(LogFiles.transactionIndex(directory, base))) {
-            return file.size() % AbortedTransaction.BYTES != 0;
+            return file.size();
         }
     }
 
@@ -110,7 +116,7 @@ final class SegmentListing {
         try (DiskFile file = disk.openForRead(path)) {
             Segment segment = Segment.existing(environment, directory, base, (int) file.size());
             if (transactionIndexes.contains(base)) {
-                segment.onTransactionIndexFound();
+                segment.onTransactionIndexFound((int) (transactionIndexBytes(base) / AbortedTransaction.BYTES));
             }
             return segment;
         }
@@ -123,7 +129,7 @@ final class SegmentListing {
             unsynced.add(segment);
         } else {
             // A transaction index may be lost too. Reads that need it must fail, or they would return aborted records.
-            segment.onTransactionIndexFound();
+            segment.onTransactionIndexFound(1);
         }
         return segment;
     }

@@ -126,7 +126,7 @@ public final class ActiveSegment {
     public void onTransactionIndexFound(TransactionIndexEntries entries) {
         aborted = entries;
         abortedInFile = entries.count();
-        files.onTransactionIndexFound();
+        files.onTransactionIndexFound(abortedInFile);
     }
 
     public RecentBatches recent() {

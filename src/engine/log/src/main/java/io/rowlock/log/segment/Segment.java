@@ -148,13 +148,19 @@ public final class Segment {
     }
 
     /** Records that the segment has a durable transaction index. */
-    public void onTransactionIndexFound() {
-        files.onTransactionIndexFound();
+    public void onTransactionIndexFound(int entries) {
+        files.onTransactionIndexFound(entries);
     }
 
     /** Requires {@link #hasTransactionIndex}. */
     public IndexFile.Transactions openTransactionIndex() throws IOException {
-        return files.openTransactionIndex();
+        IndexFile.Transactions index = files.openTransactionIndex();
+        // A reader would return the records of the missing aborts. Only a truncation of the log may shorten the file.
+        if (index.count() < files.abortedCount() && file.isIntactUpTo(size)) {
+            index.close();
+            throw new IOException("the transaction index of " + file.path() + " has shrunk");
+        }
+        return index;
     }
 
     /** Replaces the transaction index during recovery, without syncing it. */

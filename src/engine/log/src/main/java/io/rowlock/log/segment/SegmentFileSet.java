@@ -29,6 +29,9 @@ final class SegmentFileSet {
 
     private volatile boolean hasTransactionIndex;
 
+    /** The entries that the file of the transaction index must have. */
+    private volatile int abortedCount;
+
     /** The transaction index is created after the other files, so the sync of their names does not cover it. */
     private volatile boolean transactionIndexNameUnsynced;
 
@@ -76,12 +79,17 @@ final class SegmentFileSet {
         return disk.readAll(current(LogFiles.file(directory, baseOffset, kind)));
     }
 
+    int abortedCount() {
+        return abortedCount;
+    }
+
     boolean hasTransactionIndex() {
         return hasTransactionIndex;
     }
 
     /** Records that the transaction index exists and is durable. */
-    void onTransactionIndexFound() {
+    void onTransactionIndexFound(int entries) {
+        abortedCount = entries;
         hasTransactionIndex = true;
     }
 
@@ -107,6 +115,7 @@ final class SegmentFileSet {
         }
         int matching = entries.commonPrefix(TransactionIndexEntries.decode(disk.readAll(path)));
         try (DiskFile file = openOrCreateTransactionIndex()) {
+            abortedCount = matching;
             file.truncate((long) matching * AbortedTransaction.BYTES);
         }
         return matching;
@@ -117,6 +126,7 @@ final class SegmentFileSet {
         if (first < entries.count()) {
             try (DiskFile file = openOrCreateTransactionIndex()) {
                 file.write((long) first * AbortedTransaction.BYTES, entries.encode(first));
+                abortedCount = entries.count();
             }
         }
     }

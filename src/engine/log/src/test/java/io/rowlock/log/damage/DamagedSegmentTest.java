@@ -417,4 +417,17 @@ class DamagedSegmentTest {
                 .toList()
                 .indexOf(log.view().segmentEndOffset(0));
     }
+
+    @Test
+    void anEmptiedTransactionIndexExposesNoAbortedRecords() throws IOException {
+        List<Long> before = committed();
+        disk.replace(LogFiles.transactionIndex(DIRECTORY, 0), new byte[0]);
+
+        assertThatThrownBy(this::committed).hasMessageContaining("has shrunk");
+        assertThat(scrub(0)).isNotNull();
+
+        log.close(true);
+        log = open(36);
+        assertThat(committed()).isEqualTo(before);
+    }
 }
