@@ -63,10 +63,14 @@ public final class RepairAssembly implements FeatureAssembly {
                 ApiKey.DROP_DAMAGED,
                 AuthorizationRule.cluster(
                         AclOperation.ALTER, (request, error) -> new DropDamagedResponse().setErrorCode(error.code())),
-                (request, response, attempts) -> attempts.add(
-                        response.errorCode(),
-                        () -> "drop the damaged " + span(request) + " of " + request.topic() + "-"
-                                + request.partition()),
+                (request, response, attempts) -> {
+                    if (response.accepted() || response.errorCode() != 0) {
+                        attempts.add(
+                                response.errorCode(),
+                                () -> "drop the damaged " + span(request) + " of " + request.topic() + "-"
+                                        + request.partition());
+                    }
+                },
                 (context, request, reply) -> reply.accept(drop(request)));
     }
 

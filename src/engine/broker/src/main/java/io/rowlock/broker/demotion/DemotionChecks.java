@@ -32,7 +32,7 @@ public final class DemotionChecks {
         this.checks = List.of(
                 oneAtATime("The report of the slow disk", reporter::check),
                 oneAtATime("The demotion of a restarting node", restarts::check),
-                oneAtATime("The return from the demotion", () -> probation.check(reporter.isAsSlowAsPeers())),
+                oneAtATime("Checking the probation", () -> probation.check(reporter.isAsSlowAsPeers())),
                 oneAtATime("Moving partitions off a demoted node", new DemotionSweep(node)::check));
     }
 

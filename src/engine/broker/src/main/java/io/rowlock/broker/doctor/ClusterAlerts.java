@@ -168,7 +168,8 @@ public final class ClusterAlerts {
                     "Node " + node + " is demoted, because " + cause.text() + "."
                             + (needing == 0
                                     ? ""
-                                    : " " + have(needing, "partition") + " too few other replicas to do without it."));
+                                    : " " + have(needing, "partition")
+                                            + " too few other in-sync replicas, so it stays in the ISR."));
         }
     }
 
@@ -217,7 +218,13 @@ public final class ClusterAlerts {
     private void checkNode(int id, NodeStats.Reading reading) {
         String node = "Node " + id;
         if (reading.byLabel(BrokerMetrics.LEASE_HELD).containsValue(0.0)) {
-            add(AlertKind.LEASE_LOST, id, node + " cannot renew its lease: check PostgreSQL.");
+            add(
+                    AlertKind.LEASE_LOST,
+                    id,
+                    node + " cannot renew its lease: "
+                            + (hasSlowDisk(reading)
+                                    ? "check its disk. Its view of the cluster may be outdated, so run rowlock doctor against another node."
+                                    : "check PostgreSQL."));
         }
         if (reading.value(BrokerMetrics.DISK_FULL) > 0) {
             add(AlertKind.DISK_FULL, id, node + " rejects records, because its disk is full.");
@@ -254,6 +261,12 @@ public final class ClusterAlerts {
                         "The certificate of listener " + listener + " on node " + id + " expires at " + expiry + ".");
             }
         });
+    }
+
+    private static boolean hasSlowDisk(NodeStats.Reading reading) {
+        List<StatsAlert> reported = reading.alerts();
+        return reported != null
+                && reported.stream().anyMatch(alert -> alert.kind().equals(AlertKind.SLOW_DISK.label()));
     }
 
     private void checkBacklogs(int id, NodeStats.Reading reading) {

@@ -68,7 +68,7 @@ final class TextReport {
     }
 
     private static String count(long number, String unit) {
-        String plural = unit.endsWith("ch") ? unit + "es" : unit + "s";
+        String plural = unit.endsWith("tch") ? unit + "es" : unit + "s";
         return number + " " + (number == 1 ? unit : plural);
     }
 }

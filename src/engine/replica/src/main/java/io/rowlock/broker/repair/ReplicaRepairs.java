@@ -1,5 +1,6 @@
 package io.rowlock.broker.repair;
 
+import java.nio.file.NoSuchFileException;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -147,12 +148,7 @@ public final class ReplicaRepairs implements DamageReports.Listener {
                 node, key.partition(), log, key.baseOffset(), span -> incident.droppable.covers(span));
         Stages.call(repair::run).whenComplete((outcome, failure) -> {
             if (failure != null) {
-                postpone(
-                        key,
-                        incident,
-                        now,
-                        OffsetSpan.NONE,
-                        "The repair is retried: " + OutageLogger.reason(failure) + ".");
+                postpone(key, incident, now, OffsetSpan.NONE, describe(failure));
             } else if (outcome == SegmentRepair.Outcome.NO_COPY) {
                 postpone(
                         key,
@@ -165,6 +161,13 @@ public final class ReplicaRepairs implements DamageReports.Listener {
             }
             node.scheduler().schedule(Duration.ZERO, this::next);
         });
+    }
+
+    private static String describe(Throwable failure) {
+        return "The repair is retried: " + OutageLogger.reason(failure)
+                + (Stages.cause(failure) instanceof NoSuchFileException
+                        ? " is missing. If the partition's whole directory is missing, restart the node."
+                        : ".");
     }
 
     private static String withoutCopy(PartitionKey key, OffsetSpan lost) {

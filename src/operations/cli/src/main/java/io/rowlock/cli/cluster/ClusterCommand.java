@@ -245,12 +245,18 @@ public final class ClusterCommand extends ClientCommand {
 
     @Command(description = "Make all running nodes verify their replicas now. They repair what they find.")
     int scrub(@Option(names = "--status", description = "Only show the progress of the last scrub.") boolean status) {
-        return run(session -> output().details(new Row()
-                .with(
-                        "nodes",
-                        DamagedRecords.scrub(session, !status).entrySet().stream()
-                                .map(each -> describeScrub(each.getKey(), each.getValue()))
-                                .toList())));
+        return run(session -> {
+            output().details(new Row()
+                    .with(
+                            "nodes",
+                            DamagedRecords.scrub(session, !status).entrySet().stream()
+                                    .map(each -> describeScrub(each.getKey(), each.getValue()))
+                                    .toList()));
+            session.cluster().nodes().values().stream()
+                    .filter(node -> !node.up())
+                    .forEach(
+                            node -> terminal.note("Node " + node.id() + " is down, so its replicas are not verified."));
+        });
     }
 
     private static Row describeScrub(int node, ScrubResponse state) {
