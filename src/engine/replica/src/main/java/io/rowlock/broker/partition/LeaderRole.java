@@ -503,17 +503,25 @@ final class LeaderRole implements Role {
                 Stream.concat(isr.maximalIsr().stream(), elr.stream()).collect(Collectors.toUnmodifiableSet()));
     }
 
+    /**
+     * The store rejects a whole change for one replica. So each waits for a different time, and is then proposed alone. A dead follower
+     * would otherwise keep a live one out of the ISR until it counts as lagging.
+     */
     private void backOffAddedReplicas(IsrChange change) {
-        long until = partition.owner().nowNanos() + INELIGIBLE_BACKOFF.toNanos();
-        change.members().stream()
+        List<IsrChange.Member> added = change.members().stream()
                 .filter(member -> member.brokerEpoch() != IsrChange.Member.UNCHECKED)
-                .forEach(member -> followers.backOff(member.nodeId(), until));
-        // A caught-up follower sends no new fetch offset that would trigger the next proposal.
-        partition.schedule(INELIGIBLE_BACKOFF, () -> {
-            if (!ended) {
-                proposeIsr(caughtUpFollowers(), List.of());
-            }
-        });
+                .toList();
+        for (int i = 0; i < added.size(); i++) {
+            Duration backoff =
+                    INELIGIBLE_BACKOFF.plus(INELIGIBLE_BACKOFF.multipliedBy(i).dividedBy(added.size()));
+            followers.backOff(added.get(i).nodeId(), partition.owner().nowNanos() + backoff.toNanos());
+            // A caught-up follower sends no new fetch offset that would trigger the next proposal.
+            partition.schedule(backoff, () -> {
+                if (!ended) {
+                    proposeIsr(caughtUpFollowers(), List.of());
+                }
+            });
+        }
     }
 
     /** Ends this role because this node also leads the next epoch. Written appends keep waiting. */

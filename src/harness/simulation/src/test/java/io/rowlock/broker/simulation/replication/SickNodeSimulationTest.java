@@ -1,5 +1,7 @@
 package io.rowlock.broker.simulation.replication;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.rowlock.broker.simulation.SickDiskSimulation;
 import io.rowlock.broker.simulation.SickNodeScenarios;
 import io.rowlock.testkit.Mutant.Change;
@@ -31,6 +33,12 @@ class SickNodeSimulationTest {
     @Simulation
     void demotionsLoseNothingUnderOtherFaults() throws InterruptedException {
         new SickDiskSimulation().assertPasses(40, "slow-disk demotions", "hung-disk demotions", "restarts demotions");
+    }
+
+    /** In this seed, the leader first proposes the dead and the demoted replica together. */
+    @Test
+    void aDeadFollowerKeepsNoLiveOneOutOfTheIsr() {
+        assertThatCode(() -> new SickNodeScenarios().run(88_112_000_294L)).doesNotThrowAnyException();
     }
 
     @LongTier
