@@ -61,6 +61,7 @@ final class ClientWorkload implements Invariant {
 
     /** Stops producing new records. */
     void finish() {
+        consumers.forEach(SimConsumer::finish);
         producers.forEach(SimProducer::finish);
         committers.forEach(SimCommitter::finish);
     }

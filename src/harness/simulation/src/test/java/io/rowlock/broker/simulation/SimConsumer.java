@@ -24,6 +24,7 @@ final class SimConsumer {
     private final SimClient client;
     private final int partition;
     private long position;
+    private boolean finishing;
 
     SimConsumer(SimWorld world, ClientHistory history, SimClient client, int partition) {
         this.world = world;
@@ -42,6 +43,11 @@ final class SimConsumer {
         position = 0;
     }
 
+    /** Starts over no more, or it might never reach the end of a long log. */
+    void finish() {
+        finishing = true;
+    }
+
     private void fetch() {
         int leader = client.leader(partition);
         if (leader < 0) {
@@ -49,7 +55,7 @@ final class SimConsumer {
             client.later(AGAIN_MILLIS_MAX, this::fetch);
             return;
         }
-        if (client.random.chance(10)) {
+        if (client.random.chance(10) && !finishing) {
             position = 0;
         }
         FetchRequest request = new FetchRequest()
