@@ -1,6 +1,5 @@
 package io.rowlock.broker.repair;
 
-import java.nio.file.NoSuchFileException;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -13,6 +12,7 @@ import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.damage.LogDamage;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
+import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
