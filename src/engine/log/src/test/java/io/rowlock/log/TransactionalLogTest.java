@@ -1,6 +1,7 @@
 package io.rowlock.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.netty.buffer.ByteBuf;
@@ -140,6 +141,40 @@ class TransactionalLogTest {
         Files.delete(LogFiles.index(log.directory(), 0));
         open();
         assertThat(indexFile(0)).hasBinaryContent(content);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LogFiles.TRANSACTION_INDEX, LogFiles.TRANSACTION_CHECKSUMS})
+    void theCheckFindsAChangedByteAndAStartRebuildsTheActiveIndex(String suffix) throws IOException {
+        data(1, 0, "a");
+        marker(1, false);
+        stop();
+        changeAByte(suffix);
+        assertThat(findings()).singleElement().matches(Finding::isDamage);
+
+        open();
+        assertThat(aborted(0, 1)).containsExactly(new AbortedTransaction(1, 0, 1, 2));
+        stop();
+        assertThat(findings()).isEmpty();
+    }
+
+    @Test
+    void theCleanerReportsAChangedIndexAsDamage() throws IOException {
+        data(1, 0, "a");
+        marker(1, false);
+        log.roll();
+        changeAByte(LogFiles.TRANSACTION_INDEX);
+
+        assertThatThrownBy(this::compact)
+                .isInstanceOf(CorruptLogException.class)
+                .hasMessageContaining(".txnindex fails its CRC check");
+    }
+
+    private void changeAByte(String suffix) throws IOException {
+        Path file = LogFiles.file(log.directory(), 0, suffix);
+        byte[] content = Files.readAllBytes(file);
+        content[7] ^= 1;
+        Files.write(file, content);
     }
 
     @Test

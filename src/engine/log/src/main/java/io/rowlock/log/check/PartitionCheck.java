@@ -210,6 +210,7 @@ final class PartitionCheck {
             checkEvictedProducers(file);
         } else if (ofMissingSegment(name, LogFormats.INDEX, bases)
                 || ofMissingSegment(name, LogFormats.TIME_INDEX, bases)
+                || ofMissingSegment(name, LogFiles.TRANSACTION_CHECKSUMS, bases)
                 || ofMissingSegment(name, LogFormats.TRANSACTION_INDEX, bases)) {
             findings.add(Finding.note(file, -1, -1, "its segment is gone; the next start removes it"));
         } else if (name.equals(LogFormats.SYNC_FAILED)) {
@@ -243,6 +244,7 @@ final class PartitionCheck {
                 || LogFormats.offsetOf(name, LogFormats.LOG) >= 0
                 || LogFormats.offsetOf(name, LogFormats.INDEX) >= 0
                 || LogFormats.offsetOf(name, LogFormats.TIME_INDEX) >= 0
+                || LogFormats.offsetOf(name, LogFiles.TRANSACTION_CHECKSUMS) >= 0
                 || LogFormats.offsetOf(name, LogFormats.TRANSACTION_INDEX) >= 0;
     }
 

@@ -1,5 +1,8 @@
 package io.rowlock.log.check;
 
+import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
@@ -64,12 +67,14 @@ final class SegmentCheck {
         Path log = LogFormats.file(directory, baseOffset, LogFormats.LOG);
         IndexCheck.Offsets index = new IndexCheck.Offsets(content(LogFormats.INDEX), baseOffset);
         IndexCheck.Times times = new IndexCheck.Times(content(LogFormats.TIME_INDEX), baseOffset);
-        TransactionIndexCheck transactions = new TransactionIndexCheck(transactionIndex());
+        byte[] aborted = transactionIndex();
+        TransactionIndexCheck transactions = new TransactionIndexCheck(aborted);
         long size = 0;
         try (DiskFile file = disk.openForRead(log)) {
             size = file.size();
             walk(log, new SegmentWalk(file, size, baseOffset, nextBaseOffset), index, times, transactions);
-            reportTransactionProblem(transactions.end(endOffset));
+            TransactionIndexCheck.Problem wrongEntry = transactions.end(endOffset);
+            reportTransactionProblem(wrongEntry == null ? checksumProblem(aborted) : wrongEntry);
             index.end();
             times.end();
             reportIndexProblem(LogFormats.INDEX, index);
@@ -202,6 +207,20 @@ final class SegmentCheck {
             findings.add(PartitionCheck.unreadable(file, e));
             return new byte[0];
         }
+    }
+
+    private TransactionIndexCheck.@Nullable Problem checksumProblem(byte[] index) {
+        Path file = LogFiles.transactionChecksums(directory, baseOffset);
+        try {
+            if (disk.exists(file)
+                    && !TransactionIndexChecksums.decode(disk.readAll(file))
+                            .matches(TransactionIndexEntries.decode(index))) {
+                return new TransactionIndexCheck.Problem(0, endOffset, "it does not match " + file.getFileName());
+            }
+        } catch (IOException e) {
+            findings.add(PartitionCheck.unreadable(file, e));
+        }
+        return null;
     }
 
     private void reportTransactionProblem(TransactionIndexCheck.@Nullable Problem problem) {

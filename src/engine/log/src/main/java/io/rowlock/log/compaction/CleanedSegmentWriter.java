@@ -8,6 +8,7 @@ import io.rowlock.log.index.OffsetIndexEntries;
 import io.rowlock.log.index.TimeIndexEntries;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
@@ -106,7 +107,9 @@ final class CleanedSegmentWriter implements Closeable {
         Segment segment = Segment.cleaned(environment, directory, baseOffset, size);
         if (aborted.count() > 0) {
             writeIndex(LogFiles.transactionIndex(directory, baseOffset), aborted.encode(0));
-            segment.onTransactionIndexFound(aborted.count());
+            TransactionIndexChecksums checksums = TransactionIndexChecksums.of(aborted);
+            writeIndex(LogFiles.transactionChecksums(directory, baseOffset), checksums.encode());
+            segment.onTransactionIndexFound(checksums);
         }
         disk.syncDirectory(directory);
         return segment;
@@ -131,6 +134,7 @@ final class CleanedSegmentWriter implements Closeable {
         disk.deleteIfExists(cleaned(LogFiles.index(directory, baseOffset)));
         disk.deleteIfExists(cleaned(LogFiles.timeIndex(directory, baseOffset)));
         disk.deleteIfExists(cleaned(LogFiles.transactionIndex(directory, baseOffset)));
+        disk.deleteIfExists(cleaned(LogFiles.transactionChecksums(directory, baseOffset)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.LogView;
 import io.rowlock.log.damage.DamagedRecordsException;
 import io.rowlock.log.damage.VerifiedBatches;
+import io.rowlock.log.index.DamagedIndexException;
 import io.rowlock.log.index.IndexFile;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.transaction.TransactionIndexEntries;
@@ -59,6 +60,8 @@ final class CleanerScan implements Closeable {
         }
         try (IndexFile.Transactions index = segment.openTransactionIndex()) {
             return index.entriesBelow(Long.MAX_VALUE);
+        } catch (DamagedIndexException e) {
+            throw corrupt(String.valueOf(e.getMessage()));
         }
     }
 

@@ -13,6 +13,7 @@ public final class LogFiles {
     public static final String INDEX = ".index";
     public static final String TIME_INDEX = ".timeindex";
     public static final String TRANSACTION_INDEX = ".txnindex";
+    public static final String TRANSACTION_CHECKSUMS = ".txncrc";
     public static final String SNAPSHOT = ".snapshot";
     public static final String EPOCHS = "leader-epoch-checkpoint";
     public static final String EVICTED_PRODUCERS = "evicted-producers";
@@ -65,6 +66,11 @@ public final class LogFiles {
     /** Exists only for a segment with an aborted transaction. */
     public static Path transactionIndex(Path directory, long baseOffset) {
         return file(directory, baseOffset, TRANSACTION_INDEX);
+    }
+
+    /** Accompanies a transaction index, unless release 1.0.0 or an earlier one wrote that. */
+    public static Path transactionChecksums(Path directory, long baseOffset) {
+        return file(directory, baseOffset, TRANSACTION_CHECKSUMS);
     }
 
     public static Path snapshot(Path directory, long offset) {

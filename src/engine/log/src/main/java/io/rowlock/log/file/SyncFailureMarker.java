@@ -70,6 +70,7 @@ public final class SyncFailureMarker {
                         + rewrite(disk, LogFiles.index(directory, base))
                         + rewrite(disk, LogFiles.timeIndex(directory, base))
                         + rewrite(disk, LogFiles.transactionIndex(directory, base))
+                        + rewrite(disk, LogFiles.transactionChecksums(directory, base))
                         + rewrite(disk, LogFiles.snapshot(directory, base));
             }
         }

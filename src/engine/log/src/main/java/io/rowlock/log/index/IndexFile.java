@@ -2,6 +2,7 @@ package io.rowlock.log.index;
 
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.TransactionIndex;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import java.io.Closeable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** An index file that is read page by page, for a single lookup. Not thread-safe. */
 public abstract class IndexFile implements Closeable {
 
-    private static final int ENTRIES_PER_PAGE = 256;
+    private static final int ENTRIES_PER_PAGE = TransactionIndexChecksums.ENTRIES_PER_PAGE;
 
     private final @Nullable DiskFile file;
     private final int entryBytes;
@@ -23,10 +24,10 @@ public abstract class IndexFile implements Closeable {
     private int pageFirst = -1;
 
     /** A missing file counts as an empty index, which only makes the lookup slower. */
-    private IndexFile(Disk disk, Path path, int entryBytes) throws IOException {
+    private IndexFile(Disk disk, Path path, int entryBytes, int countMax) throws IOException {
         this.entryBytes = entryBytes;
         file = openIfExists(disk, path);
-        count = file == null ? 0 : (int) (file.size() / entryBytes);
+        count = file == null ? 0 : (int) Math.min(countMax, file.size() / entryBytes);
         page = ByteBuffer.allocate(entryBytes * Math.min(count, ENTRIES_PER_PAGE));
     }
 
@@ -48,10 +49,14 @@ public abstract class IndexFile implements Closeable {
         if (first != pageFirst && file != null) {
             page.clear().limit(entryBytes * Math.min(count - first, ENTRIES_PER_PAGE));
             file.read((long) first * entryBytes, page);
+            verify(first / ENTRIES_PER_PAGE, page.rewind());
             pageFirst = first;
         }
         return page;
     }
+
+    /** Throws if a page that was just read is damaged. */
+    void verify(int number, ByteBuffer content) throws IOException {}
 
     final int positionInPage(int entry) {
         return entry % ENTRIES_PER_PAGE * entryBytes;
@@ -67,7 +72,7 @@ public abstract class IndexFile implements Closeable {
     /** An offset index. */
     public static final class Offsets extends IndexFile implements OffsetIndex {
         public Offsets(Disk disk, Path path) throws IOException {
-            super(disk, path, OffsetIndex.ENTRY_BYTES);
+            super(disk, path, OffsetIndex.ENTRY_BYTES, Integer.MAX_VALUE);
         }
 
         @Override
@@ -84,7 +89,7 @@ public abstract class IndexFile implements Closeable {
     /** A time index. */
     public static final class Times extends IndexFile implements TimeIndex {
         public Times(Disk disk, Path path) throws IOException {
-            super(disk, path, TimeIndex.ENTRY_BYTES);
+            super(disk, path, TimeIndex.ENTRY_BYTES, Integer.MAX_VALUE);
         }
 
         @Override
@@ -102,12 +107,26 @@ public abstract class IndexFile implements Closeable {
     public static final class Transactions extends IndexFile implements TransactionIndex {
 
         private final Path path;
+        private final @Nullable TransactionIndexChecksums expected;
 
-        public Transactions(Disk disk, Path path) throws IOException {
-            super(disk, path, AbortedTransaction.BYTES);
+        /** @param expected null to accept any content */
+        public Transactions(Disk disk, Path path, @Nullable TransactionIndexChecksums expected) throws IOException {
+            super(disk, path, AbortedTransaction.BYTES, expected == null ? Integer.MAX_VALUE : expected.count());
             this.path = path;
+            this.expected = expected;
             if (super.file == null) {
                 throw new NoSuchFileException(path.toString());
+            }
+            if (expected != null && count() < expected.count()) {
+                close();
+                throw new DamagedIndexException(path, "has shrunk, or its checksums are unreadable");
+            }
+        }
+
+        @Override
+        void verify(int number, ByteBuffer content) throws IOException {
+            if (expected != null && !expected.matchesPage(number, content)) {
+                throw new DamagedIndexException(path, "fails its CRC check");
             }
         }
 

@@ -341,10 +341,8 @@ public final class LogRecovery {
         boolean exists = files.hasTransactionIndex(base);
         boolean unindexedMarker = lastMarkerOffset >= (loaded.indexesRebuilt() ? base : Math.max(base, trustedOffset));
         if (exists && !unindexedMarker && isLast && context.cleanShutdown() && !loaded.indexesRebuilt()) {
-            byte[] content = disk.readAll(LogFiles.transactionIndex(directory, base));
-            TransactionIndexEntries entries = TransactionIndexEntries.decode(content);
-            if (entries.sizeInBytes() == content.length
-                    && entries.lastOffset() < Math.min(trustedOffset, loaded.nextOffset())) {
+            TransactionIndexEntries entries = files.readTransactionIndex(base);
+            if (entries != null && entries.lastOffset() < Math.min(trustedOffset, loaded.nextOffset())) {
                 loaded.segment().onTransactionIndexFound(entries);
                 return;
             }
@@ -386,6 +384,7 @@ public final class LogRecovery {
         disk.deleteIfExists(LogFiles.index(directory, base));
         disk.deleteIfExists(LogFiles.timeIndex(directory, base));
         disk.deleteIfExists(LogFiles.transactionIndex(directory, base));
+        disk.deleteIfExists(LogFiles.transactionChecksums(directory, base));
         disk.deleteIfExists(LogFiles.snapshot(directory, base));
     }
 }

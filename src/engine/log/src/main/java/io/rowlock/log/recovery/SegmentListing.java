@@ -1,27 +1,34 @@
 package io.rowlock.log.recovery;
 
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.damage.VerifiedBatches;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
+import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The segment files that a log's directory has when it is opened. */
 final class SegmentListing {
 
+    private static final System.Logger LOG = System.getLogger(SegmentListing.class.getName());
+
     private final LogEnvironment environment;
     private final Disk disk;
     private final Path directory;
-    /** The base offsets of the segments that have a transaction index. */
+    /** The base offsets of the segments that have a transaction index, or its checksums. */
     private final Set<Long> transactionIndexes = new HashSet<>();
 
     SegmentListing(LogEnvironment environment, Path directory) {
@@ -38,7 +45,7 @@ final class SegmentListing {
             if (base >= 0) {
                 bases.add(base);
             }
-            long indexed = LogFiles.offsetOf(name, LogFiles.TRANSACTION_INDEX);
+            long indexed = transactionIndexOf(name);
             if (indexed >= 0) {
                 transactionIndexes.add(indexed);
             }
@@ -54,11 +61,17 @@ final class SegmentListing {
         return bases;
     }
 
+    private static long transactionIndexOf(String name) {
+        return Math.max(
+                LogFiles.offsetOf(name, LogFiles.TRANSACTION_INDEX),
+                LogFiles.offsetOf(name, LogFiles.TRANSACTION_CHECKSUMS));
+    }
+
     /** Whether the file is temporary, marked as deleted, or an index without a segment. */
     private static boolean isLeftover(String name, Set<Long> bases) {
         long index = LogFiles.offsetOf(name, LogFiles.INDEX);
         long times = LogFiles.offsetOf(name, LogFiles.TIME_INDEX);
-        long transactions = LogFiles.offsetOf(name, LogFiles.TRANSACTION_INDEX);
+        long transactions = transactionIndexOf(name);
         return name.endsWith(".tmp")
                 || name.endsWith(LogFiles.DELETED_FILE)
                 || (index >= 0 && !bases.contains(index))
@@ -102,13 +115,45 @@ final class SegmentListing {
             return false;
         }
         long bytes = transactionIndexBytes(base);
-        return bytes == 0 || bytes % AbortedTransaction.BYTES != 0;
+        int expected = checksumsOf(base).count();
+        // A scan could not overwrite an unreadable file. A repair replaces it.
+        return bytes == 0
+                || (expected != TransactionIndexChecksums.UNREADABLE.count()
+                        && bytes != (long) expected * AbortedTransaction.BYTES);
     }
 
     private long transactionIndexBytes(long base) throws IOException {
         try (DiskFile file = disk.openForRead(LogFiles.transactionIndex(directory, base))) {
             return file.size();
+        } catch (NoSuchFileException deleted) {
+            return 0;
         }
+    }
+
+    private TransactionIndexChecksums checksumsOf(long base) throws IOException {
+        Path path = LogFiles.transactionChecksums(directory, base);
+        try {
+            return TransactionIndexChecksums.decode(disk.readAll(path));
+        } catch (NoSuchFileException ofEarlierRelease) {
+            return TransactionIndexChecksums.ofCount((int) (transactionIndexBytes(base) / AbortedTransaction.BYTES));
+        } catch (IOException e) {
+            if (!VerifiedBatches.indicatesDamage(e)) {
+                throw e;
+            }
+            LOG.log(System.Logger.Level.WARNING, "Cannot read {0}: {1}", path, e.getMessage());
+            return TransactionIndexChecksums.UNREADABLE;
+        }
+    }
+
+    /** Returns null if the index is damaged. Requires {@link #hasTransactionIndex}. */
+    @Nullable
+    TransactionIndexEntries readTransactionIndex(long base) throws IOException {
+        if (hasTornTransactionIndex(base)) {
+            return null;
+        }
+        TransactionIndexEntries entries =
+                TransactionIndexEntries.decode(disk.readAll(LogFiles.transactionIndex(directory, base)));
+        return checksumsOf(base).matches(entries) ? entries : null;
     }
 
     Segment openTrustedSegment(long base) throws IOException {
@@ -116,7 +161,7 @@ final class SegmentListing {
         try (DiskFile file = disk.openForRead(path)) {
             Segment segment = Segment.existing(environment, directory, base, (int) file.size());
             if (transactionIndexes.contains(base)) {
-                segment.onTransactionIndexFound((int) (transactionIndexBytes(base) / AbortedTransaction.BYTES));
+                segment.onTransactionIndexFound(checksumsOf(base));
             }
             return segment;
         }
@@ -127,9 +172,9 @@ final class SegmentListing {
         Segment segment = openTrustedSegment(base);
         if (hasWholeIndexes(base)) {
             unsynced.add(segment);
-        } else {
+        } else if (!hasTransactionIndex(base) || hasTornTransactionIndex(base)) {
             // A transaction index may be lost too. Reads that need it must fail, or they would return aborted records.
-            segment.onTransactionIndexFound(1);
+            segment.onTransactionIndexFound(TransactionIndexChecksums.UNREADABLE);
         }
         return segment;
     }

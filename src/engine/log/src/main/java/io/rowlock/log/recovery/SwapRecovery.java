@@ -81,6 +81,7 @@ final class SwapRecovery {
         disk.deleteIfExists(LogFiles.index(directory, other));
         disk.deleteIfExists(LogFiles.timeIndex(directory, other));
         disk.deleteIfExists(LogFiles.transactionIndex(directory, other));
+        disk.deleteIfExists(LogFiles.transactionChecksums(directory, other));
         if (other != base) {
             disk.deleteIfExists(LogFiles.snapshot(directory, other));
         }

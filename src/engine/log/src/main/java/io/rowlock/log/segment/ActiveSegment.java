@@ -12,6 +12,7 @@ import io.rowlock.log.index.RecentBatches;
 import io.rowlock.log.index.TimeIndex;
 import io.rowlock.log.index.TimeIndexEntries;
 import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
@@ -126,7 +127,7 @@ public final class ActiveSegment {
     public void onTransactionIndexFound(TransactionIndexEntries entries) {
         aborted = entries;
         abortedInFile = entries.count();
-        files.onTransactionIndexFound(abortedInFile);
+        files.onTransactionIndexFound(TransactionIndexChecksums.of(entries));
     }
 
     public RecentBatches recent() {

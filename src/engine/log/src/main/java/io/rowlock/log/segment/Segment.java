@@ -6,6 +6,7 @@ import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.index.IndexFile;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
@@ -148,19 +149,14 @@ public final class Segment {
     }
 
     /** Records that the segment has a durable transaction index. */
-    public void onTransactionIndexFound(int entries) {
-        files.onTransactionIndexFound(entries);
+    public void onTransactionIndexFound(TransactionIndexChecksums checksums) {
+        files.onTransactionIndexFound(checksums);
     }
 
     /** Requires {@link #hasTransactionIndex}. */
     public IndexFile.Transactions openTransactionIndex() throws IOException {
-        IndexFile.Transactions index = files.openTransactionIndex();
-        // A reader would return the records of the missing aborts. Only a truncation of the log may shorten the file.
-        if (index.count() < files.abortedCount() && file.isIntactUpTo(size)) {
-            index.close();
-            throw new IOException("the transaction index of " + file.path() + " has shrunk");
-        }
-        return index;
+        // A truncation of the log changes the file behind older views.
+        return files.openTransactionIndex(file.isIntactUpTo(size));
     }
 
     /** Replaces the transaction index during recovery, without syncing it. */

@@ -5,9 +5,11 @@ import io.rowlock.log.file.SegmentFile;
 import io.rowlock.log.file.SyncFailureMarker;
 import io.rowlock.log.index.IndexFile;
 import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
+import io.rowlock.ports.DiskFullException;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -19,6 +21,8 @@ import java.nio.file.Path;
  */
 final class SegmentFileSet {
 
+    private static final System.Logger LOG = System.getLogger(SegmentFileSet.class.getName());
+
     private final Disk disk;
     private final Path directory;
     private final long baseOffset;
@@ -29,8 +33,8 @@ final class SegmentFileSet {
 
     private volatile boolean hasTransactionIndex;
 
-    /** The entries that the file of the transaction index must have. */
-    private volatile int abortedCount;
+    /** What the file of the transaction index must contain. */
+    private volatile TransactionIndexChecksums checksums = TransactionIndexChecksums.EMPTY;
 
     /** The transaction index is created after the other files, so the sync of their names does not cover it. */
     private volatile boolean transactionIndexNameUnsynced;
@@ -79,22 +83,19 @@ final class SegmentFileSet {
         return disk.readAll(current(LogFiles.file(directory, baseOffset, kind)));
     }
 
-    int abortedCount() {
-        return abortedCount;
-    }
-
     boolean hasTransactionIndex() {
         return hasTransactionIndex;
     }
 
     /** Records that the transaction index exists and is durable. */
-    void onTransactionIndexFound(int entries) {
-        abortedCount = entries;
+    void onTransactionIndexFound(TransactionIndexChecksums stored) {
+        checksums = stored;
         hasTransactionIndex = true;
     }
 
-    synchronized IndexFile.Transactions openTransactionIndex() throws IOException {
-        return new IndexFile.Transactions(disk, current(LogFiles.transactionIndex(directory, baseOffset)));
+    synchronized IndexFile.Transactions openTransactionIndex(boolean verifies) throws IOException {
+        return new IndexFile.Transactions(
+                disk, current(LogFiles.transactionIndex(directory, baseOffset)), verifies ? checksums : null);
     }
 
     /** Opens the transaction index for writing, and creates it if necessary. */
@@ -111,13 +112,20 @@ final class SegmentFileSet {
     int truncateTransactionIndexToMatch(TransactionIndexEntries entries) throws IOException {
         Path path = LogFiles.transactionIndex(directory, baseOffset);
         if (!disk.exists(path)) {
+            checksums = TransactionIndexChecksums.EMPTY;
+            if (entries.count() == 0 && disk.exists(LogFiles.transactionChecksums(directory, baseOffset))) {
+                disk.deleteIfExists(LogFiles.transactionChecksums(directory, baseOffset));
+            }
             return 0;
         }
         int matching = entries.commonPrefix(TransactionIndexEntries.decode(disk.readAll(path)));
         try (DiskFile file = openOrCreateTransactionIndex()) {
-            abortedCount = matching;
             file.truncate((long) matching * AbortedTransaction.BYTES);
         }
+        storeChecksums(TransactionIndexChecksums.of(
+                matching == entries.count()
+                        ? entries
+                        : entries.entriesBelow(entries.get(matching).lastOffset())));
         return matching;
     }
 
@@ -126,9 +134,28 @@ final class SegmentFileSet {
         if (first < entries.count()) {
             try (DiskFile file = openOrCreateTransactionIndex()) {
                 file.write((long) first * AbortedTransaction.BYTES, entries.encode(first));
-                abortedCount = entries.count();
             }
+            storeChecksums(checksums.extendedTo(entries));
         }
+    }
+
+    private void storeChecksums(TransactionIndexChecksums next) throws IOException {
+        boolean startsOver = checksums.count() == 0 || next.count() <= checksums.count();
+        checksums = next;
+        try (DiskFile file = disk.openOrCreate(LogFiles.transactionChecksums(directory, baseOffset))) {
+            if (startsOver) {
+                // Overwriting an unreadable block would fail.
+                file.truncate(0);
+            }
+            file.write(0, next.encode());
+        } catch (DiskFullException e) {
+            // A node must start and truncate on a full disk. An outdated file only makes a start rebuild the index.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot store the checksums of a transaction index", e);
+        }
+    }
+
+    private synchronized boolean hasChecksumFile() throws IOException {
+        return disk.exists(current(LogFiles.transactionChecksums(directory, baseOffset)));
     }
 
     void syncIndexes() throws IOException {
@@ -136,6 +163,9 @@ final class SegmentFileSet {
         syncIndex(LogFiles.timeIndex(directory, baseOffset));
         if (hasTransactionIndex) {
             syncIndex(LogFiles.transactionIndex(directory, baseOffset));
+            if (hasChecksumFile()) {
+                syncIndex(LogFiles.transactionChecksums(directory, baseOffset));
+            }
             if (transactionIndexNameUnsynced) {
                 disk.syncDirectory(directory);
                 transactionIndexNameUnsynced = false;
@@ -193,6 +223,7 @@ final class SegmentFileSet {
         moveIfExists(LogFiles.index(directory, baseOffset), suffix, newSuffix);
         moveIfExists(LogFiles.timeIndex(directory, baseOffset), suffix, newSuffix);
         moveIfExists(LogFiles.transactionIndex(directory, baseOffset), suffix, newSuffix);
+        moveIfExists(LogFiles.transactionChecksums(directory, baseOffset), suffix, newSuffix);
     }
 
     private void moveIfExists(Path path, String from, String to) throws IOException {
@@ -208,6 +239,7 @@ final class SegmentFileSet {
         disk.deleteIfExists(index());
         disk.deleteIfExists(timeIndex());
         disk.deleteIfExists(current(LogFiles.transactionIndex(directory, baseOffset)));
+        disk.deleteIfExists(current(LogFiles.transactionChecksums(directory, baseOffset)));
         if (withSnapshot) {
             disk.deleteIfExists(current(LogFiles.snapshot(directory, baseOffset)));
         }

@@ -33,6 +33,7 @@ import io.rowlock.testkit.SimulatedCrashException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -429,5 +430,37 @@ class DamagedSegmentTest {
         log.close(true);
         log = open(36);
         assertThat(committed()).isEqualTo(before);
+    }
+
+    @Test
+    void noFlippedBitOfATransactionIndexReachesAReader() throws IOException {
+        Path index = LogFiles.transactionIndex(DIRECTORY, 0);
+        List<Long> reported = new ArrayList<>();
+        log.repair().damage().listen((base, finding) -> reported.add(base));
+        for (int bit = 0; bit < 8 * disk.readAll(index).length; bit++) {
+            disk.flipBit(index, bit / 8, bit % 8);
+            assertThatThrownBy(this::committed).hasMessageContaining("fails its CRC check");
+            disk.flipBit(index, bit / 8, bit % 8);
+        }
+        assertThat(reported).containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {LogFiles.TRANSACTION_INDEX, LogFiles.TRANSACTION_CHECKSUMS})
+    void aFileOfTransactionsThatShrinksWhileStoppedExposesNoAbortedRecords(String suffix) throws IOException {
+        List<Long> before = committed();
+        Path file = LogFiles.file(DIRECTORY, 0, suffix);
+        byte[] whole = disk.readAll(file);
+        for (int size = whole.length - 1; size >= -1; size--) {
+            log.close(true);
+            if (size < 0) {
+                disk.deleteIfExists(file);
+            } else {
+                disk.replace(file, Arrays.copyOf(whole, size));
+            }
+            log = open(36);
+
+            assertThat(committed()).as("%d bytes", size).isEqualTo(before);
+        }
     }
 }
