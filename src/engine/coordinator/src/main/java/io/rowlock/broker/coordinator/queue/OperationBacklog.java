@@ -37,6 +37,14 @@ final class OperationBacklog {
         return waiting.isEmpty();
     }
 
+    int size() {
+        return waiting.size();
+    }
+
+    boolean allMatch(Predicate<StoreOperation> condition) {
+        return waiting.stream().allMatch(condition);
+    }
+
     /** Whether {@code operation} fits. It always fits into an empty queue. */
     boolean hasRoomFor(StoreOperation operation) {
         return weight == 0

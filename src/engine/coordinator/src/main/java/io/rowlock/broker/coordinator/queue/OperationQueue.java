@@ -3,11 +3,13 @@ package io.rowlock.broker.coordinator.queue;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
+import io.rowlock.broker.partition.storage.GroupCommitDelay;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,9 @@ public final class OperationQueue {
      */
     private static final int UNKNOWN_OUTCOMES_MAX = 3;
 
+    /** More operations than this fill two statements well, so a delay would only leave the store idle. */
+    private static final int DELAYED_MAX = 64;
+
     /** The queue's view of its shard. Called on the owner. */
     public interface Shard {
 
@@ -73,6 +78,9 @@ public final class OperationQueue {
     private long sentAtNanos;
     /** Set while all queued operations belong to paused keys. */
     private Scheduler.@Nullable Timer retryTimer;
+
+    private final GroupCommitDelay delay = new GroupCommitDelay();
+    private boolean delayTimerSet;
 
     private boolean starting;
     private boolean paused;
@@ -170,6 +178,15 @@ public final class OperationQueue {
             return;
         }
         long now = nowNanos.getAsLong();
+        if (delay.shouldDelay(waiting.size(), now) && waiting.allMatch(StoreOperation::isRepeatedAtOnce)) {
+            if (!delayTimerSet) {
+                delayTimerSet = true;
+                scheduler.schedule(
+                        Duration.ofNanos(delay.deadlineNanos() - now),
+                        () -> owner.execute(this::onDelayTimer, Runnable::run));
+            }
+            return;
+        }
         Predicate<String> isPaused = key -> slow.isPaused(key, now);
         List<StoreOperation> batch =
                 unbatchedRemaining > 0 ? waiting.takeOne(isPaused) : waiting.takeBatch(isPaused, slow::isUnbatchable);
@@ -180,6 +197,11 @@ public final class OperationQueue {
         } else if (retryTimer == null) {
             retryTimer = scheduler.schedule(slow.nextRetryDelay(now), () -> owner.execute(this::onRetryTimer));
         }
+    }
+
+    private void onDelayTimer() {
+        delayTimerSet = false;
+        startSoon();
     }
 
     private void onRetryTimer() {
@@ -222,9 +244,13 @@ public final class OperationQueue {
             shard.onSlotsLost(lost);
         }
         slow.onStoreSuccess();
-        // Send the next statement first, so that the store works while the responses go out.
-        sendNext();
         long now = nowNanos.getAsLong();
+        int clients = batch.size() + waiting.size();
+        if (batch.get(0).isRepeatedAtOnce() && clients > 1 && clients <= DELAYED_MAX && unbatchedRemaining == 0) {
+            delay.onSynced(batch.size(), waiting.size(), now - sentAtNanos, now);
+        }
+        // Unless it is delayed, the store works on the next statement while the responses go out.
+        sendNext();
         for (StoreOperation operation : batch) {
             waiting.release(operation);
             if (operation.locksRows()) {

@@ -89,6 +89,11 @@ public abstract class StoreOperation {
         return bytes();
     }
 
+    /** Whether clients often send another one as soon as they have the response. The next statement may then wait for those. */
+    protected boolean isRepeatedAtOnce() {
+        return false;
+    }
+
     /** Whether the statement waits for locks on the key's rows. Reads do not. */
     protected boolean locksRows() {
         return true;

@@ -54,6 +54,11 @@ public final class OffsetCommitOperation extends StoreOperation {
     }
 
     @Override
+    protected boolean isRepeatedAtOnce() {
+        return true;
+    }
+
+    @Override
     public long bytes() {
         return bytes;
     }

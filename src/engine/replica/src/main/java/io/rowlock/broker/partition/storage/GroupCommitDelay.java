@@ -1,7 +1,7 @@
 package io.rowlock.broker.partition.storage;
 
 /**
- * Delays the next sync briefly, so that it covers more appends. Confined to the partition's owner.
+ * Delays the next sync briefly, so that it covers more appends. A coordinator does the same for offset commits. Not thread-safe.
  *
  * <p>Producers send their next requests when the previous ones are acknowledged. Right after a sync, about as many
  * appends as it acknowledged are therefore in flight. An immediate sync would miss them, and half-full syncs would
