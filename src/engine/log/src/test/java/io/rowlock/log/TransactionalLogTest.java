@@ -170,6 +170,20 @@ class TransactionalLogTest {
                 .hasMessageContaining(".txnindex fails its CRC check");
     }
 
+    @Test
+    void theCheckDoesNotBlameTheIndexForADamagedMarker() throws IOException {
+        data(1, 0, "a");
+        marker(1, false);
+        log.roll();
+        stop();
+        Path segment = LogFiles.log(log.directory(), 0);
+        byte[] content = Files.readAllBytes(segment);
+        content[content.length - 2] ^= 1;
+        Files.write(segment, content);
+
+        assertThat(findings()).extracting(Finding::file).containsExactly(segment);
+    }
+
     private void changeAByte(String suffix) throws IOException {
         Path file = LogFiles.file(log.directory(), 0, suffix);
         byte[] content = Files.readAllBytes(file);

@@ -73,7 +73,10 @@ final class SegmentCheck {
         try (DiskFile file = disk.openForRead(log)) {
             size = file.size();
             walk(log, new SegmentWalk(file, size, baseOffset, nextBaseOffset), index, times, transactions);
-            TransactionIndexCheck.Problem wrongEntry = transactions.end(endOffset);
+            // A damaged marker makes its intact entry look wrong, and a start could not rebuild that entry.
+            boolean damaged = findings.stream()
+                    .anyMatch(found -> found.isDamage() && found.file().equals(log));
+            TransactionIndexCheck.Problem wrongEntry = damaged ? null : transactions.end(endOffset);
             reportTransactionProblem(wrongEntry == null ? checksumProblem(aborted) : wrongEntry);
             index.end();
             times.end();

@@ -17,6 +17,8 @@ import java.nio.file.Path;
  */
 public final class TransactionIndexRecovery {
 
+    private static final System.Logger LOG = System.getLogger(TransactionIndexRecovery.class.getName());
+
     private final Disk disk;
     private final Path directory;
     private final LogOpenContext context;
@@ -41,6 +43,10 @@ public final class TransactionIndexRecovery {
             TransactionIndexEntries entries = store.replayAborted(view, i, state, stateOffset);
             stateOffset = view.segmentEndOffset(i);
             if (changesTrustedEntries(base, entries)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0} is missing or wrong. Rebuilding it from the batches.",
+                        LogFiles.transactionIndex(directory, base));
                 // After a crash during the rewrite, the next start must scan this segment again.
                 context.recoveryPoints().lowerTo(base, Long.MAX_VALUE);
             }
