@@ -1,7 +1,6 @@
 package io.rowlock.log.recovery;
 
 import io.rowlock.log.LogEnvironment;
-import io.rowlock.log.damage.VerifiedBatches;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.segment.Segment;
@@ -10,8 +9,10 @@ import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
+import io.rowlock.ports.TooManyOpenFilesException;
 import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,10 +137,9 @@ final class SegmentListing {
             return TransactionIndexChecksums.decode(disk.readAll(path));
         } catch (NoSuchFileException ofEarlierRelease) {
             return TransactionIndexChecksums.ofCount((int) (transactionIndexBytes(base) / AbortedTransaction.BYTES));
+        } catch (ClosedChannelException | TooManyOpenFilesException e) {
+            throw e;
         } catch (IOException e) {
-            if (!VerifiedBatches.indicatesDamage(e)) {
-                throw e;
-            }
             LOG.log(System.Logger.Level.WARNING, "Cannot read {0}: {1}", path, e.getMessage());
             return TransactionIndexChecksums.UNREADABLE;
         }
