@@ -229,6 +229,60 @@ paths:
       responses:
         '204': {description: The records are deleted.}
         default: {$ref: '#/components/responses/Problem'}
+  /deleted-topics:
+    get:
+      operationId: listDeletedTopics
+      tags: [Deleted topics]
+      summary: List the deleted topics that the bucket has
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/filter'}
+      responses:
+        '200':
+          description: A page, with the latest deletion first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DeletedTopicPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /topic-restores:
+    get:
+      operationId: listTopicRestores
+      tags: [Deleted topics]
+      summary: List the running and the failed restores
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TopicRestorePage'}
+        default: {$ref: '#/components/responses/Problem'}
+    post:
+      operationId: restoreTopic
+      tags: [Deleted topics]
+      summary: Start to restore a deleted topic
+      description: Needs Alter on the cluster. The topic retains all records until you set its retention again.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/NewRestore'}
+      responses:
+        '204': {description: The restore has started.}
+        default: {$ref: '#/components/responses/Problem'}
+  /topic-restores/{topic}:
+    parameters:
+    - {$ref: '#/components/parameters/topic'}
+    delete:
+      operationId: cancelTopicRestore
+      tags: [Deleted topics]
+      summary: Stop a running restore, or forget a failed one
+      responses:
+        '204': {description: The restore is removed.}
+        default: {$ref: '#/components/responses/Problem'}
   /cluster/traffic:
     get:
       operationId: getClusterTraffic
@@ -1294,7 +1348,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, link-problems, link-delayed, backup-problem, bucket-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:
@@ -1528,6 +1582,25 @@ components:
       required: [deleted]
       properties:
         deleted: {type: integer}
+    DeletedTopic:
+      type: object
+      required: [name, id, deletedAtMs, expiresAtMs, partitions, sizeBytes, complete]
+      properties:
+        name: {type: string}
+        id: {type: string}
+        deletedAtMs: {type: integer}
+        expiresAtMs: {type: integer}
+        partitions: {type: integer}
+        sizeBytes: {type: integer}
+        complete: {description: Whether the bucket has all its records., type: boolean}
+    DeletedTopicPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/DeletedTopic'}
+        total: {type: integer}
     Group:
       type: object
       required: [id, type, state, coordinator, members, topics, lag, partitionsBeyondEnd]
@@ -1802,6 +1875,24 @@ components:
           type: [integer, 'null']
           minimum: 0
           maximum: 32766
+    NewRestore:
+      type: object
+      required: [topic]
+      properties:
+        topic: {type: string, minLength: 1, maxLength: 1000}
+        id:
+          description: Default is the last deleted topic of that name.
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 1000
+        target:
+          description: The new name. Default is the former one.
+          type: [string, 'null']
+          minLength: 1
+          maxLength: 1000
+        replace:
+          description: Whether to delete a topic that has that name.
+          type: [boolean, 'null']
     NewTopic:
       type: object
       required: [name]
@@ -2225,6 +2316,25 @@ components:
         partitions:
           type: array
           items: {type: integer}
+    TopicRestore:
+      type: object
+      required: [name, failed, copiedBytes, totalBytes, problem]
+      properties:
+        name: {type: string}
+        failed: {type: boolean}
+        copiedBytes: {type: integer}
+        totalBytes: {type: integer}
+        problem:
+          description: Why it waits or has failed.
+          type: [string, 'null']
+    TopicRestorePage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/TopicRestore'}
+        total: {type: integer}
     Traffic:
       description: The sum over the nodes that responded. A node keeps 15 minutes, in memory.
       type: object

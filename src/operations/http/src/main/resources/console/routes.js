@@ -18,6 +18,7 @@ import { subjectsPage } from './schemas/list.js'
 import { subjectPage } from './schemas/subject.js'
 import { aclsPage } from './security/acls.js'
 import { usersPage } from './security/users.js'
+import { deletedTopicsPage } from './topics/deleted.js'
 import { topicsPage } from './topics/list.js'
 import { topicPage } from './topics/topic.js'
 import { transactionsPage } from './transactions/list.js'
@@ -41,6 +42,7 @@ export const ROUTES = [
   { segment: 'balancer', list: balancerPage },
   { segment: 'partitions', list: unhealthyPartitionsPage },
   { segment: 'topics', list: topicsPage, item: topicPage, menu: ['Topics', 'topics'] },
+  { segment: 'deleted-topics', list: deletedTopicsPage },
   { segment: 'groups', list: groupsPage, item: groupPage, menu: ['Groups', 'groups'] },
   { segment: 'transactions', list: transactionsPage, menu: ['Transactions', 'transactions'] },
   { segment: 'clients', list: clientsPage, item: clientPage, menu: ['Clients', 'clients'] },

@@ -71,7 +71,7 @@ export function addPartitions({ name, partitions }) {
 export function purgeTopic(name) {
   confirmAction({
     title: `Purge topic ${name}?`,
-    consequence: html`<p>This deletes all records of the topic, also those that no group has read. Its settings and offsets stay. You cannot undo it.</p>`,
+    consequence: html`<p>This deletes all records of the topic, also those that no group has read. Its settings and offsets stay. Only an earlier backup can restore the records.</p>`,
     label: 'Purge records',
     name,
     async run() {
@@ -85,7 +85,7 @@ export function purgeTopic(name) {
 export function deleteTopic(name) {
   confirmAction({
     title: `Delete topic ${name}?`,
-    consequence: html`<p>This deletes all records of the topic, and its committed offsets. You cannot undo it.</p>`,
+    consequence: html`<p>This deletes all records of the topic, and its committed offsets. Without a bucket, you cannot undo it.</p>`,
     label: 'Delete topic',
     name,
     async run() {

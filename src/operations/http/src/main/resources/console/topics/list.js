@@ -15,7 +15,7 @@ export function topicsPage(scope) {
   const topics = scope.resource(() => api('/topics', { ...filteredPaging(), ...sorting() }))
 
   return () => html`
-    ${pageHeader({ title: 'Topics', actions: addButton('Create topic', createTopic) })}
+    ${pageHeader({ title: 'Topics', actions: [html`<a class="button" href="#/deleted-topics">Deleted topics</a>`, addButton('Create topic', createTopic)] })}
     ${pagedList(topics, {
       label: 'Topics',
       key: topic => topic.name,

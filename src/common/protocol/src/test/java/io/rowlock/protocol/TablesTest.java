@@ -55,7 +55,9 @@ class TablesTest {
                         ApiKey.DESCRIBE_PROBLEMS,
                         ApiKey.ACKNOWLEDGE_LOSSES,
                         ApiKey.SCRUB,
-                        ApiKey.DROP_DAMAGED);
+                        ApiKey.DROP_DAMAGED,
+                        ApiKey.RESTORE_TOPIC,
+                        ApiKey.LIST_DELETED_TOPICS);
     }
 
     @Test

@@ -37,6 +37,7 @@ import io.rowlock.broker.assembly.SecurityAssembly;
 import io.rowlock.broker.assembly.ShareAssembly;
 import io.rowlock.broker.assembly.TelemetryAssembly;
 import io.rowlock.broker.assembly.TopicAssembly;
+import io.rowlock.broker.assembly.TopicRestoreAssembly;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.election.PeerObserver;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -100,6 +101,7 @@ public final class Broker {
     private final LinkAssembly links;
     private final RepairAssembly repairs;
     private final BackupAssembly backup;
+    private final TopicRestoreAssembly restores;
     private final BalancerAssembly balancer;
     private final DemotionAssembly demotions;
     private final GatewayAssembly gateway;
@@ -185,7 +187,7 @@ public final class Broker {
 
         NodeDescription description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
-        TopicAssembly topics = new TopicAssembly(context);
+        TopicAssembly topics = new TopicAssembly(context, TopicRestoreAssembly.deletion(context, backup));
         AutoTopicCreation autoCreation = topics.newAutoCreation();
         this.tokens = new DelegationTokenAssembly(context);
         this.security = new SecurityAssembly(context, tokens);
@@ -194,6 +196,7 @@ public final class Broker {
         this.offsetsTopic = new OffsetsTopicAssembly(context, autoCreation);
         this.links = new LinkAssembly(context, coordinators, autoCreation);
         backup.servePeers(context);
+        this.restores = new TopicRestoreAssembly(context, backup, autoCreation);
         this.repairs = new RepairAssembly(context, directory);
         this.balancer = new BalancerAssembly(context);
         this.demotions = new DemotionAssembly(context, directory);
@@ -225,6 +228,7 @@ public final class Broker {
                 links,
                 repairs,
                 backup,
+                restores,
                 balancer,
                 demotions,
                 gateway,
@@ -257,6 +261,7 @@ public final class Broker {
         partitionServices.start(metadata);
         repairs.start();
         backup.start(context);
+        restores.start();
         offsetsTopic.start();
     }
 

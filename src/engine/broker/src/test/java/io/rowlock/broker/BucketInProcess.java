@@ -23,10 +23,14 @@ public final class BucketInProcess implements ObjectStore {
 
     /** With a short interval and a short retention, and with blocks of a few records. */
     public BackupConfig config() {
+        return config(Duration.ofSeconds(1));
+    }
+
+    public BackupConfig config(Duration retention) {
         return new BackupConfig(
                 this,
                 Duration.ofMillis(50),
-                Duration.ofSeconds(1),
+                retention,
                 List.of(),
                 new BackupConfig.Sizes(512, 2_048, 1 << 20),
                 new BackupConfig.Pools(threads, threads, threads));

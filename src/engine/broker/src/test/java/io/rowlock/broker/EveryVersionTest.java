@@ -64,6 +64,8 @@ import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
 import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.InitProducerIdResponse;
+import io.rowlock.protocol.message.ListDeletedTopicsRequest;
+import io.rowlock.protocol.message.ListDeletedTopicsResponse;
 import io.rowlock.protocol.message.ListOffsetsRequest;
 import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -83,6 +85,8 @@ import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.protocol.message.RestoreTopicRequest;
+import io.rowlock.protocol.message.RestoreTopicResponse;
 import io.rowlock.protocol.message.RotateClusterSecretRequest;
 import io.rowlock.protocol.message.RotateClusterSecretResponse;
 import io.rowlock.protocol.message.ScrubRequest;
@@ -147,6 +151,8 @@ class EveryVersionTest {
             ApiKey.OFFSET_DELETE,
             ApiKey.ROTATE_CLUSTER_SECRET,
             ApiKey.DELETE_RECORDS,
+            ApiKey.RESTORE_TOPIC,
+            ApiKey.LIST_DELETED_TOPICS,
             ApiKey.DESCRIBE_PROBLEMS,
             ApiKey.ACKNOWLEDGE_LOSSES,
             ApiKey.SCRUB,
@@ -273,6 +279,7 @@ class EveryVersionTest {
             case OFFSET_FETCH -> offsets().fetchesOffsets(version);
             case ROTATE_CLUSTER_SECRET -> readsTheSecretsState(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
+            case RESTORE_TOPIC, LIST_DELETED_TOPICS -> restoresNothingWithoutABucket(version);
             case DESCRIBE_PROBLEMS -> describesProblems(version);
             case SCRUB -> scrubs(version);
             case DROP_DAMAGED -> dropsNoIntactRecords(version);
@@ -284,6 +291,13 @@ class EveryVersionTest {
             case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
         }
+    }
+
+    private void restoresNothingWithoutABucket(int version) throws IOException {
+        RestoreTopicResponse rejected = ask(ApiKey.RESTORE_TOPIC, version, new RestoreTopicRequest());
+        assertThat(rejected.errorMessage()).contains("rowlock.object-storage.url");
+        ListDeletedTopicsResponse listed = ask(ApiKey.LIST_DELETED_TOPICS, version, new ListDeletedTopicsRequest());
+        assertThat(listed.topics()).isEmpty();
     }
 
     private void describesProblems(int version) throws IOException {

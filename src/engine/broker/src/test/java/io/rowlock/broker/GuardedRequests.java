@@ -71,6 +71,7 @@ import io.rowlock.protocol.message.JoinGroupRequest;
 import io.rowlock.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.rowlock.protocol.message.LeaveGroupRequest;
 import io.rowlock.protocol.message.ListConfigResourcesRequest;
+import io.rowlock.protocol.message.ListDeletedTopicsRequest;
 import io.rowlock.protocol.message.ListOffsetsRequest;
 import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.rowlock.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -91,6 +92,7 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.protocol.message.RestoreTopicRequest;
 import io.rowlock.protocol.message.RotateClusterSecretRequest;
 import io.rowlock.protocol.message.ScrubRequest;
 import io.rowlock.protocol.message.ShareAcknowledgeRequest;
@@ -359,6 +361,8 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
             case DESCRIBE_PROBLEMS -> needs(new DescribeProblemsRequest(), onCluster(DESCRIBE));
+            case RESTORE_TOPIC -> needs(new RestoreTopicRequest(), onCluster(ALTER));
+            case LIST_DELETED_TOPICS -> needs(new ListDeletedTopicsRequest(), onCluster(DESCRIBE));
             case SCRUB -> needs(new ScrubRequest(), onCluster(ALTER));
             case DROP_DAMAGED -> needs(new DropDamagedRequest(), onCluster(ALTER));
             case ACKNOWLEDGE_LOSSES -> needs(new AcknowledgeLossesRequest(), onCluster(ALTER));

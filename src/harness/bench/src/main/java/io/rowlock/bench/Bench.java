@@ -1,6 +1,7 @@
 package io.rowlock.bench;
 
 import io.rowlock.bench.bucket.BucketBenchmark;
+import io.rowlock.bench.bucket.TopicRestoreBenchmark;
 import io.rowlock.bench.cli.UsageException;
 import io.rowlock.bench.cluster.ClusterBenchmark;
 import io.rowlock.bench.comparison.ComparisonOptions;
@@ -51,6 +52,7 @@ public final class Bench {
             }
             switch (what) {
                 case "apply" -> ApplyBenchmark.run(rest);
+                case "topic-restore" -> TopicRestoreBenchmark.run(rest);
                 case "bucket" -> BucketBenchmark.run(rest);
                 case "cluster" -> ClusterBenchmark.run(rest);
                 case "commit-table-size" -> OffsetTableBenchmark.run(rest);
@@ -98,6 +100,7 @@ public final class Bench {
                 HotPathBenchmark.USAGE,
                 ApplyBenchmark.USAGE,
                 BucketBenchmark.USAGE,
+                TopicRestoreBenchmark.USAGE,
                 LinkBenchmark.USAGE,
                 OutboxBenchmark.USAGE,
                 QueueBenchmark.USAGE,

@@ -3,6 +3,8 @@ package io.rowlock.node.backup;
 import io.agroal.api.AgroalDataSource;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.StartupSettings;
 import io.rowlock.node.registry.NodeRegistry;
@@ -13,6 +15,7 @@ import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 
 /** The parts of the cluster's state that a backup has besides the records. */
@@ -31,6 +34,20 @@ public class NodeSections {
         @Override
         public byte[] read(MetadataImage image) throws IOException {
             return reader.read(image);
+        }
+
+        @Override
+        public Collection<TopicInfo> topics(BackupSection.Content content) throws IOException {
+            return name.equals(MetadataSection.NAME)
+                    ? MetadataSection.decode(content.read()).topics()
+                    : List.of();
+        }
+
+        @Override
+        public List<SavedOffset> offsets(BackupSection.Content content) throws IOException {
+            return name.equals(OffsetsSection.NAME)
+                    ? OffsetsSection.decode(content.read()).offsets()
+                    : List.of();
         }
     }
 

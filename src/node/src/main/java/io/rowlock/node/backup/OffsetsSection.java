@@ -1,6 +1,6 @@
 package io.rowlock.node.backup;
 
-import io.rowlock.store.group.SavedOffset;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.store.group.SavedOffsetRows;
 import io.rowlock.store.jdbc.Sql;
 import java.io.ByteArrayInputStream;

@@ -7,7 +7,9 @@ import io.rowlock.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.rowlock.protocol.message.MetadataResponse.MetadataResponseTopic;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -187,5 +189,12 @@ public final class Topics {
             }
         }
         return led;
+    }
+
+    /** Formats a topic id as Kafka's tools do. */
+    public static String idText(UUID id) {
+        ByteBuffer bytes =
+                ByteBuffer.allocate(16).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }
 }

@@ -45,7 +45,9 @@ public final class GroupRows {
     private static final String DELETE = SlotRows.OWNED + """
             , k AS (SELECT * FROM unnest(?::smallint[], ?::text[]) AS k (slot, group_id))
             """ + PositionRows.DELETE_OF_GROUPS + """
-            , gone AS (
+            , forgotten AS (
+                UPDATE rowlock.deleted_offset AS d SET next_offset = NULL FROM k JOIN owned USING (slot) WHERE d.group_id = k.group_id
+            ), gone AS (
                 DELETE FROM rowlock.consumer_group AS g
                 USING k
                 JOIN owned USING (slot)
@@ -62,6 +64,7 @@ public final class GroupRows {
               AND NOT EXISTS (SELECT 1 FROM rowlock.committed_offset AS o WHERE o.group_id = g.group_id)
               AND NOT EXISTS (SELECT 1 FROM rowlock.v_positions AS p WHERE p.group_id = g.group_id OFFSET 0)
               AND NOT EXISTS (SELECT 1 FROM rowlock.pending_offset AS p WHERE p.group_id = g.group_id)
+              AND NOT EXISTS (SELECT 1 FROM rowlock.deleted_offset AS d WHERE d.group_id = g.group_id)
             """;
     private static final String FIND_UNUSED = "SELECT g.group_id " + UNUSED_GROUPS + "LIMIT 1";
     private static final String DELETE_UNUSED = "DELETE " + UNUSED_GROUPS + "RETURNING g.group_id";

@@ -71,7 +71,7 @@ public final class PositionRows {
                 FROM rowlock.consumer_position AS p
                 LEFT JOIN rowlock.position_reset AS r USING (group_id, topic_id, partition_index)
                 LEFT JOIN rowlock.topic AS t USING (topic_id)
-                WHERE t.name IS NULL OR CASE WHEN r.version > p.reset_version THEN r.next_offset ELSE p.next_offset END IS NULL
+                WHERE (t.name IS NULL AND topic_id NOT IN (SELECT topic_id FROM rowlock.deleted_topic)) OR CASE WHEN r.version > p.reset_version THEN r.next_offset ELSE p.next_offset END IS NULL
                 LIMIT 10000
                 FOR UPDATE OF p SKIP LOCKED)
             """;
@@ -110,8 +110,9 @@ public final class PositionRows {
                 OffsetRows.keyColumns(keys)));
     }
 
-    /** Removes the rows of deleted positions and topics, except those that an application has locked. */
+    /** Removes the rows of deleted positions and topics, except those that an application has locked, or that a restore may need. */
     public static int purge(Sql sql) {
+        DeletedOffsetRows.purge(sql);
         return sql.update(PURGE);
     }
 

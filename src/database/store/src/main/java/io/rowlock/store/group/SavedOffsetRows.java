@@ -1,8 +1,11 @@
 package io.rowlock.store.group;
 
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.store.jdbc.Sql;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
 
@@ -32,11 +35,13 @@ public final class SavedOffsetRows {
                 SELECT group_id, slot, bool_and(kind = 'SHARE') AS shares FROM given GROUP BY group_id, slot
             ), classic_groups AS (
                 INSERT INTO rowlock.consumer_group (group_id, slot) SELECT group_id, slot FROM groups WHERE NOT shares
+                ON CONFLICT DO NOTHING
             ), share_groups AS (
                 INSERT INTO rowlock.consumer_group (
                     group_id, slot, group_type, protocol_type, generation, assignment_epoch, subscribed_topics, topics_hash,
                     metadata_version, details)
                 SELECT group_id, slot, 'share', 'share', 1, 1, '{}', 0, 0, '' FROM groups WHERE shares
+                ON CONFLICT DO NOTHING
             ), committed AS (
                 INSERT INTO rowlock.committed_offset (
                     group_id, topic_id, partition_index, committed_offset, leader_epoch, metadata, committed_at)
@@ -55,25 +60,26 @@ public final class SavedOffsetRows {
 
     /** The same rows always come in the same order. */
     public static List<SavedOffset> read(Sql sql) {
-        return sql.list(
-                READ,
-                row -> new SavedOffset(
-                        SavedOffset.Kind.valueOf(row.getString(1)),
-                        row.getString(2),
-                        row.getObject(3, UUID.class),
-                        row.getInt(4),
-                        row.getLong(5),
-                        row.getString(6)));
+        return sql.list(READ, SavedOffsetRows::offset);
     }
 
-    /** Writes offsets into a database without groups. The groups have no members, and the retention of their offsets starts now. */
+    static SavedOffset offset(ResultSet row) throws SQLException {
+        return new SavedOffset(
+                SavedOffset.Kind.valueOf(row.getString(1)),
+                row.getString(2),
+                row.getObject(3, UUID.class),
+                row.getInt(4),
+                row.getLong(5),
+                row.getString(6));
+    }
+
+    /** Writes the offsets of new topics, and creates the missing groups. The retention of the offsets starts now. */
     public static void write(Sql sql, List<SavedOffset> offsets) {
+        int slots = sql.single("SELECT count(*) FROM rowlock.coordinator_slot", row -> row.getInt(1));
         sql.update(
                 WRITE,
                 Sql.column("text", offsets, each -> each.kind().name()),
-                Sql.shorts(
-                        offsets,
-                        each -> CoordinatorSlots.of(StoredText.decodeGroupId(each.groupId()), CoordinatorSlots.COUNT)),
+                Sql.shorts(offsets, each -> CoordinatorSlots.of(StoredText.decodeGroupId(each.groupId()), slots)),
                 Sql.column("text", offsets, SavedOffset::groupId),
                 Sql.column("uuid", offsets, SavedOffset::topicId),
                 Sql.ints(offsets, SavedOffset::partition),

@@ -14,7 +14,9 @@ import io.rowlock.broker.cluster.rules.StoredPartition;
 import io.rowlock.broker.cluster.rules.StoredReport;
 import io.rowlock.broker.cluster.rules.StoredTopic;
 import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.store.group.DeletedOffsetRows;
 import io.rowlock.store.jdbc.Sql;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -175,6 +177,11 @@ final class PostgresReader implements MetadataReader {
     @Override
     public MetadataEntries entries(Set<String> kinds) {
         return EntryRows.read(sql, kinds);
+    }
+
+    @Override
+    public @Nullable KeptOffsets keptOffsets(UUID topicId) {
+        return DeletedOffsetRows.read(sql, topicId);
     }
 
     @Override

@@ -29,6 +29,8 @@ import io.rowlock.broker.cluster.rules.PeerReport;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.rules.StoredTopic;
 import io.rowlock.broker.cluster.store.ReplicaReport;
+import io.rowlock.store.group.DeletedOffsetRows;
+import io.rowlock.store.group.SavedOffsetRows;
 import io.rowlock.store.jdbc.Sql;
 import java.util.Collection;
 import java.util.List;
@@ -185,7 +187,13 @@ record PostgresWriter(Sql sql, MetadataTransaction tx, NodeTable nodeTable) impl
 
     @Override
     public void write(TopicsDeleted change) {
+        DeletedOffsetRows.keep(sql, change.topicIds());
         sql.update(DELETE_TOPICS, Sql.column("uuid", change.topicIds()));
+    }
+
+    @Override
+    public void write(MetadataChange.OffsetsRestored change) {
+        SavedOffsetRows.write(sql, change.offsets());
     }
 
     @Override

@@ -17,15 +17,15 @@ import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.BackupPartitionsRequest;
 import io.rowlock.protocol.message.BackupPartitionsResponse;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The backup in a bucket, and the reads of evicted records. It is created before the partitions, which depend on it. */
 public final class BackupAssembly implements FeatureAssembly {
 
-    private record Parts(
+    record Parts(
             BucketContext bucket, ManifestCache manifests, Uploader uploader, BucketLogs logs, long startedAtMillis) {}
 
     private final @Nullable Parts parts;
@@ -49,6 +49,12 @@ public final class BackupAssembly implements FeatureAssembly {
                 ports.clock().wallMillis());
     }
 
+    /** Null if the node has no bucket. */
+    @Nullable
+    Parts parts() {
+        return parts;
+    }
+
     public RemoteLogs remoteLogs() {
         return parts == null ? RemoteLogs.NONE : parts.logs();
     }
@@ -61,11 +67,19 @@ public final class BackupAssembly implements FeatureAssembly {
                         (BackupPartitionsRequest request) -> parts == null
                                 ? CompletableFuture.completedFuture(new BackupPartitionsResponse()
                                         .setProblem("it has no rowlock.object-storage.url"))
-                                : CompletableFuture.supplyAsync(
-                                        () -> Objects.requireNonNull(parts)
-                                                .uploader()
-                                                .offer(node.partitions(), request),
-                                        node.threads().readers()));
+                                : offer(node, parts.uploader(), request));
+    }
+
+    private static CompletionStage<BackupPartitionsResponse> offer(
+            BrokerContext node, Uploader uploader, BackupPartitionsRequest request) {
+        return request.deleting().isEmpty()
+                ? CompletableFuture.supplyAsync(
+                        () -> uploader.offer(node.partitions(), request),
+                        node.threads().readers())
+                : CompletableFuture.completedFuture(request)
+                        .thenComposeAsync(
+                                same -> uploader.finish(node.partitions(), same),
+                                node.threads().readers());
     }
 
     @Override

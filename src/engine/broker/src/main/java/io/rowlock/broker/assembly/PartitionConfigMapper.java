@@ -2,6 +2,8 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.RestoredTopic;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TieringSettings;
 import io.rowlock.broker.config.TopicSettings;
@@ -69,7 +71,9 @@ final class PartitionConfigMapper {
                         tiering.localRetentionMs(),
                         tiering.localRetentionBytes(),
                         settings.fileDeleteDelayMs()),
-                tiering.continuesInOutage());
+                tiering.continuesInOutage(),
+                PendingDeletion.isIn(configs),
+                RestoredTopic.of(configs));
     }
 
     /** Null also for a tiered topic whose policy comes from a changed default. */

@@ -23,9 +23,11 @@ public final class TopicAssembly implements FeatureAssembly {
 
     private final BrokerContext node;
     private final TopicCreator creator;
+    private final TopicDeleter.Deletion deletion;
     private final CreateTopicsHandler createTopics;
 
-    public TopicAssembly(BrokerContext node) {
+    public TopicAssembly(BrokerContext node, TopicDeleter.Deletion deletion) {
+        this.deletion = deletion;
         this.node = node;
         this.creator = node.newTopicCreator(node::served);
         this.createTopics = new CreateTopicsHandler(node::image, node.settings(), creator, node.clock(), node.random());
@@ -47,7 +49,7 @@ public final class TopicAssembly implements FeatureAssembly {
         Supplier<MetadataImage> image = node::image;
         BrokerSettings settings = node.staticSettings();
         MetadataStore store = node.stores().metadata();
-        TopicDeleter deleter = new TopicDeleter(store, node::served, creator, node.clock());
+        TopicDeleter deleter = new TopicDeleter(deletion, node::served, creator, node.clock());
         PartitionAdder adder = new PartitionAdder(
                 store,
                 image,

@@ -59,6 +59,9 @@ public enum AlertKind {
     BUCKET_FAILING(
             Severity.WARNING,
             "Fix the cause, and the node retries. For a damaged object, see docs/manage/restore-drill.md."),
+    TOPIC_RESTORE_FAILING(
+            Severity.WARNING,
+            "Fix the cause, or run rowlock topic restore with --cancel. See docs/manage/restore-topic.md."),
     PARTITION_DOWNLOADING(Severity.CRITICAL, "Wait for the download. If it fails, see docs/manage/restore-drill.md."),
     DROPPING_RECORDS(
             Severity.CRITICAL,

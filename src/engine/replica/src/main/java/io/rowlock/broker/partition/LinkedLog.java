@@ -71,7 +71,7 @@ public final class LinkedLog {
         return link != null && last != null && last.copyId().equals(link.copyId()) ? last : null;
     }
 
-    /** Rejects an append that a link or a seal forbids. Returns whether it did. */
+    /** Rejects an append that a link, a seal or a deletion forbids. Returns whether it did. */
     boolean reject(PartitionAppend append) {
         LinkedTopic link = partition.settings().link();
         String topic = partition.key().topic();
@@ -82,6 +82,13 @@ public final class LinkedLog {
                             : ErrorCode.NOT_LEADER_OR_FOLLOWER,
                     "topic " + topic + " is read-only, because the link " + link.link()
                             + " copies it. Produce to the source, or run rowlock link promote");
+            return true;
+        }
+        if (partition.settings().remote().deleting() && append.origin() != AppendOrigin.COORDINATOR) {
+            // A transaction must abort instead of retrying, because the last upload ends at an open one.
+            append.reject(
+                    append.transaction() != null ? ErrorCode.POLICY_VIOLATION : ErrorCode.NOT_LEADER_OR_FOLLOWER,
+                    "topic " + topic + " is being deleted");
             return true;
         }
         if (partition.settings().sealed() && append.origin() == AppendOrigin.CLIENT) {

@@ -17,6 +17,7 @@ import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
@@ -116,6 +117,7 @@ public final class EventSequence {
                                         topic.id(), topic.partitions().size(), List.of(List.of(1))))
                                 .toList()));
             case RECREATED_TOPIC -> recreateOrders();
+            case RESTORED_TOPIC -> deleteAndRestore();
             case OFF_AND_ON -> pauseUploads();
         }
         site.advance(3);
@@ -239,6 +241,21 @@ public final class EventSequence {
                 .deleteTopics(List.of(site.topic(SiteApplication.ORDERS).id())));
         site.create(SiteApplication.ORDERS, Map.of("retention.ms", "-1"));
         application.onOrdersDeleted();
+    }
+
+    /** The store in memory keeps no offsets of deleted topics, so the groups get those of the backup. */
+    private void deleteAndRestore() {
+        site.awaitBackup();
+        site.advance(1);
+        SiteTopics topics = new SiteTopics(site);
+        application.write(site);
+        for (String name :
+                site.image().topics().stream().map(TopicInfo::name).sorted().toList()) {
+            assertThat(topics.delete(name)).isEqualTo(ErrorCode.NONE);
+            topics.restore(topics.request(name));
+        }
+        assertThat(Loss.in(site.image())).allMatch(loss -> loss.message().contains("those of the last backup"));
+        update(entries -> Loss.acknowledge(entries, entries.get(Loss.STORED).keySet()));
     }
 
     /** For so long that tombstones expire. */

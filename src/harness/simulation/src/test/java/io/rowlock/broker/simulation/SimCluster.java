@@ -100,7 +100,11 @@ public final class SimCluster {
 
     /** A partition's batches: those that are evicted, and then those of the log. */
     public List<RecordBatch> batches(int partition, LogSnapshot log) {
-        List<RecordBatch> batches = new ArrayList<>(evicted(new PartitionId(topic.id(), partition), log.startOffset()));
+        return batches(new PartitionId(topic.id(), partition), log);
+    }
+
+    List<RecordBatch> batches(PartitionId id, LogSnapshot log) {
+        List<RecordBatch> batches = new ArrayList<>(evicted(id, log.startOffset()));
         for (long from = log.startOffset();
                 from < log.endOffset();
                 from = batches.get(batches.size() - 1).nextOffset()) {

@@ -127,7 +127,7 @@ public final class SimSite {
     }
 
     /** Repeats the request until its response passes the test. */
-    <R extends ApiMessage> R call(int version, ApiMessage request, Class<R> type, Predicate<R> isFinal) {
+    public <R extends ApiMessage> R call(int version, ApiMessage request, Class<R> type, Predicate<R> isFinal) {
         AtomicReference<@Nullable ApiMessage> last = new AtomicReference<>();
         await(() -> request + ": " + last.get(), () -> {
             CompletableFuture<ApiMessage> response = new CompletableFuture<>();
@@ -163,6 +163,10 @@ public final class SimSite {
 
     /** Writes to the last partition, so that the partitions in order have the records in order. */
     public void produce(String topic, @Nullable String transactionalId, RecordBatchBuilder batch) {
+        produce(topic, transactionalId, batch, ErrorCode.NONE);
+    }
+
+    public void produce(String topic, @Nullable String transactionalId, RecordBatchBuilder batch, ErrorCode expected) {
         var partition = new PartitionProduceData()
                 .setIndex(topic(topic).partitions().size() - 1)
                 .setRecords(new BufferRecords(Unpooled.unreleasableBuffer(batch.build())));
@@ -176,7 +180,7 @@ public final class SimSite {
                 request,
                 ProduceResponse.class,
                 response ->
-                        response.responses().get(0).partitionResponses().get(0).errorCode() == 0);
+                        response.responses().get(0).partitionResponses().get(0).errorCode() == expected.code());
     }
 
     /** The committed records from an offset on, as {@code key=value} by offset. */

@@ -39,6 +39,9 @@ import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.RetentionReport;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.broker.cluster.undo.TopicRestore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -307,5 +310,15 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     @Override
     public SeenWriteSequences seenSequences() {
         return seen.sequences();
+    }
+
+    @Override
+    public CompletionStage<Void> finishRestore(TopicRestore job, NewTopic topic, @Nullable List<SavedOffset> backedUp) {
+        return ask(to -> to.finishRestore(job, topic, backedUp));
+    }
+
+    @Override
+    public CompletionStage<Void> beginDeletion(List<UUID> topicIds, PendingDeletion mark) {
+        return ask(to -> to.beginDeletion(topicIds, mark));
     }
 }

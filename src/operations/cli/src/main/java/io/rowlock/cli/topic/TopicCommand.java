@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @RegisterForReflection
 @Command(
         name = "topic",
-        description = "List, describe, create, alter, trim and delete topics.",
+        description = "List, describe, create, alter, trim, delete and restore topics.",
         footer = "%n'topic produce' and 'topic consume' run 'produce' and 'consume'.")
 public final class TopicCommand extends ClientCommand {
 
@@ -47,7 +47,14 @@ public final class TopicCommand extends ClientCommand {
     }
 
     @Command(description = "List the topics.")
-    int list() {
+    int list(
+            @Option(names = "--deleted", description = "List the deleted topics that can be restored.")
+                    boolean deleted) {
+        if (deleted) {
+            return run(session -> output().table(
+                            TopicRestoreOptions.deleted(session),
+                            "There are no deleted topics. Only a cluster with a bucket keeps them."));
+        }
         return run(session -> output().table(
                         Topics.all(session).entrySet().stream()
                                 .map(topic -> summary(topic.getKey(), topic.getValue()))
@@ -255,5 +262,13 @@ public final class TopicCommand extends ClientCommand {
                 output().done(new Row().with("topic", name), "Deleted the topic " + name + ".");
             }
         });
+    }
+
+    @Command(description = "Restore a deleted or trimmed topic from the bucket, and wait until it can be read.")
+    int restore(
+            @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
+            @Mixin TopicRestoreOptions options,
+            @Mixin Confirmation confirmation) {
+        return run(session -> options.run(session, topic, terminal, output(), confirmation));
     }
 }

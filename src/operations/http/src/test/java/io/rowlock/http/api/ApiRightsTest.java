@@ -68,6 +68,10 @@ class ApiRightsTest extends OnOneNode {
             GET /topics/secret/search?q=v               |
             POST /topics/secret/redrive                 | {'all':true}
             GET /topics/secret/tail?where=a:1           |
+            GET /deleted-topics                         |
+            GET /topic-restores                         |
+            POST /topic-restores                        | {'topic':'secret'}
+            DELETE /topic-restores/secret               |
             POST /topics/secret/purge                   | {}
             GET /groups/hidden                          |
             DELETE /groups/hidden                       |

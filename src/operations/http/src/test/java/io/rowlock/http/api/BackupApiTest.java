@@ -8,6 +8,7 @@ import io.rowlock.http.HttpFixture;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,31 @@ class BackupApiTest {
                     assertThat(cluster.at("/backup/recoverableAtMs").asLong()).isGreaterThan(recovered);
                 });
             }
+        }
+    }
+
+    @Test
+    void aDeletedTopicIsListedAndRestored(@TempDir Path data) throws IOException {
+        try (BucketInProcess bucket = new BucketInProcess();
+                HttpFixture fixture = new HttpFixture(data, 1, Map.of(), bucket.config(Duration.ofHours(1)))) {
+            ApiClient api = ApiClient.serve(fixture, 1, Map.of());
+            String topic = api.topic("orders", 1);
+            api.produce(topic, "{'value':'a'}");
+            Wait.until(
+                    "the record is uploaded",
+                    () -> api.get("/cluster").at("/backup/bytes").asLong() > 0);
+            String id = api.get(topic).get("id").asText();
+            api.expect(204, "DELETE", topic, "");
+            assertThat(ApiClient.each(api.get("/deleted-topics"), "/id")).containsExactly(id);
+            api.expect(400, "POST", "/topic-restores", "{'topic':'orders','id':'short'}");
+            api.expect(404, "POST", "/topic-restores", "{'topic':'other'}");
+            api.expect(204, "POST", "/topic-restores", "{'topic':'orders','id':'" + id + "'}");
+            Wait.until(
+                    "the topic exists",
+                    () -> api.get("/topic-restores").get("total").asInt() == 0);
+            Wait.until("it has its record", () -> api.get(topic).get("records").asInt() > 0);
+            api.expect(409, "POST", "/topic-restores", "{'topic':'orders'}");
+            api.expect(404, "DELETE", "/topic-restores/orders", "");
         }
     }
 }

@@ -4,9 +4,11 @@ import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.Manifest;
+import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
+import io.rowlock.broker.backup.undo.TopicCopy;
 import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
@@ -18,6 +20,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.cluster.undo.TopicRestore;
 import io.rowlock.ports.GrowingTimeout;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.PeriodicTask;
@@ -123,6 +126,8 @@ public final class BackupCoordinator {
         return image.firstActiveNode() == cluster.nodeId()
                 && FeatureLevels.finalizedIn(image).isEnabled(Feature.OBJECT_STORAGE)
                 && (state.timeline() != ProducerIdFloor.timeline(image)
+                        || TopicRestore.needsManifestAfter(
+                                image, state.manifest().number())
                         || Math.abs(node.clock().wallMillis() - state.manifest().startedAtMillis())
                                 >= node.config().interval().toMillis());
     }
@@ -145,9 +150,16 @@ public final class BackupCoordinator {
     }
 
     private CompletionStage<ManifestRound.Result> collect(Manifest base, AuditState audited) {
+        return TopicCopy.advanceAll(node, cluster.metadata(), base)
+                .thenCompose(copies -> collect(base, audited, copies));
+    }
+
+    private CompletionStage<ManifestRound.Result> collect(
+            Manifest base, AuditState audited, Map<PartitionId, PartitionIndex> copies) {
         return node.run(node.config().pools().control(), () -> audit.advance(node.bucket(), base, audited))
                 .thenCompose(found -> barrierFor(base)
-                        .thenCompose(waiting -> new ManifestRound(node, cluster, base, waiting, found, queries).run()));
+                        .thenCompose(waiting ->
+                                new ManifestRound(node, cluster, base, waiting, found, queries).run(copies)));
     }
 
     private Manifest newestManifest(MetadataImage image) throws IOException {
@@ -284,7 +296,10 @@ public final class BackupCoordinator {
         } else {
             outage.failed(new IOException(result.problem()));
         }
-        collector.startIfDue(lastPublished);
+        // The source of a restore must not expire.
+        if (TopicRestore.in(node.image()).stream().noneMatch(TopicRestore::isRunning)) {
+            collector.startIfDue(lastPublished);
+        }
     }
 
     /** Stores the failure for the SQL view, at most once in an interval. Never fails. */

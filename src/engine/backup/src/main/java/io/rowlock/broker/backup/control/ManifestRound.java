@@ -85,11 +85,12 @@ final class ManifestRound {
                 + Math.min(FLUSH_TIME_MAX.toNanos(), node.config().interval().toNanos());
     }
 
-    CompletionStage<Result> run() {
+    /** @param copies the partitions that are being restored, and have no leaders yet */
+    CompletionStage<Result> run(Map<PartitionId, PartitionIndex> copies) {
         return poll(FIRST_POLL)
                 .thenCompose(done -> cluster.metadata().catchUp())
                 .thenCompose(current -> storeLosses())
-                .thenCompose(current -> node.run(node.config().pools().control(), this::write));
+                .thenCompose(current -> node.run(node.config().pools().control(), () -> write(copies)));
     }
 
     /** Precedes the manifest, which another node may adopt. A leader forgets a loss once a manifest has its index. */
@@ -158,12 +159,15 @@ final class ManifestRound {
         }
     }
 
-    private Result write() throws IOException {
+    private Result write(Map<PartitionId, PartitionIndex> copies) throws IOException {
         MetadataImage image = node.image();
         Map<PartitionId, Manifest.Listing> listings = new HashMap<>();
         if (ManifestAdoption.keepsUnknownPartitions(image, node.clock().wallMillis())) {
             listings.putAll(base.tieredPartitionsNotIn(image));
         }
+        copies.forEach((partition, index) -> listings.put(
+                partition,
+                new Manifest.Listing(index, evictableEnd(base.listing(partition).index(), index))));
         List<String> behind = new ArrayList<>();
         for (TopicInfo topic : image.topics()) {
             for (PartitionInfo info : topic.partitions()) {

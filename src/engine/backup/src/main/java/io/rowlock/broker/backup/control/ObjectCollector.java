@@ -4,6 +4,7 @@ import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.DamagedObjectException;
+import io.rowlock.broker.backup.format.DeletionKey;
 import io.rowlock.broker.backup.format.ExtentTree;
 import io.rowlock.broker.backup.format.Manifest;
 import io.rowlock.broker.backup.format.ObjectId;
@@ -99,6 +100,11 @@ final class ObjectCollector {
             for (ManifestId id : all) {
                 if (id.number() < kept.id().number()) {
                     delete(keys.manifest(id));
+                }
+            }
+            for (DeletionKey deletion : bucket.deletions()) {
+                if (deletion.manifest() < kept.id().number()) {
+                    delete(keys.deleted() + deletion);
                 }
             }
             flush();

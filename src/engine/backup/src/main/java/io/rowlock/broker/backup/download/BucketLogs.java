@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.PartitionRead;
@@ -254,6 +255,12 @@ public final class BucketLogs implements RemoteLogs {
 
     private boolean mayLackRecords(
             Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
+        RestoredTopic restored = partition.settings().remote().restored();
+        if (restored != null
+                && manifests.last().id().number() < restored.manifest()
+                && log.lastRecordEpoch() < restored.firstEpoch()) {
+            return true;
+        }
         if (!BackupState.in(node.image()).exists()) {
             return false;
         }

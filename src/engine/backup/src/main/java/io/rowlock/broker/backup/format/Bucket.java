@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,6 +113,33 @@ public final class Bucket {
 
     public void write(Manifest manifest) throws IOException {
         store.put(keys.manifest(manifest.id()), List.of(manifest.encode()));
+    }
+
+    /** The objects of deleted topics, with the latest deletion first. */
+    public List<DeletionKey> deletions() throws IOException {
+        List<DeletionKey> found = new ArrayList<>();
+        forEachKey(
+                keys.deleted(),
+                "",
+                key -> Optional.ofNullable(
+                                DeletionKey.parse(key.substring(keys.deleted().length())))
+                        .ifPresent(found::add));
+        found.sort(Comparator.comparingLong(DeletionKey::atMillis).reversed());
+        return found;
+    }
+
+    public SavedTopic readDeleted(DeletionKey deletion) throws IOException {
+        String key = keys.deleted() + deletion;
+        byte[] bytes = get(key, 0, OBJECT_BYTES_MAX);
+        try {
+            return Encoding.decodeChecked(bytes, SavedTopic::read);
+        } catch (IOException e) {
+            throw damaged(key, String.valueOf(e.getMessage()));
+        }
+    }
+
+    public void writeDeleted(DeletionKey deletion, SavedTopic topic) throws IOException {
+        store.put(keys.deleted() + deletion, List.of(Encoding.withChecksum(Encoding.encode(topic, SavedTopic::write))));
     }
 
     public byte[] readSection(String name, ObjectId object) throws IOException {

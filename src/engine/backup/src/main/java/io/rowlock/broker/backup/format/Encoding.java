@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -36,6 +37,23 @@ final class Encoding {
 
     static <T> T decode(byte[] bytes, Reader<T> reader) throws IOException {
         return reader.read(new DataInputStream(new ByteArrayInputStream(bytes)));
+    }
+
+    /** The fields, followed by their CRC-32C. */
+    static byte[] withChecksum(byte[] fields) {
+        return ByteBuffer.allocate(fields.length + Integer.BYTES)
+                .put(fields)
+                .putInt(crc(fields))
+                .array();
+    }
+
+    /** @throws IOException with a message that continues the name of the object */
+    static <T> T decodeChecked(byte[] bytes, Reader<T> reader) throws IOException {
+        int length = bytes.length - Integer.BYTES;
+        if (length < 0 || crc(bytes, length) != ByteBuffer.wrap(bytes).getInt(length)) {
+            throw new IOException(Bucket.BAD_CHECKSUM);
+        }
+        return decode(bytes, reader);
     }
 
     static <T> void writeList(Collection<T> values, Writer<T> writer, DataOutputStream out) throws IOException {

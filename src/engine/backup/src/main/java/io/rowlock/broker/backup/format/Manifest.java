@@ -6,7 +6,6 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -67,20 +66,12 @@ public record Manifest(
 
     /** The fields, followed by their CRC-32C. */
     public byte[] encode() {
-        byte[] fields = Encoding.encode(this, Manifest::write);
-        return ByteBuffer.allocate(fields.length + Integer.BYTES)
-                .put(fields)
-                .putInt(Encoding.crc(fields))
-                .array();
+        return Encoding.withChecksum(Encoding.encode(this, Manifest::write));
     }
 
     /** @throws IOException with a message that continues the name of the object */
     public static Manifest decode(byte[] bytes) throws IOException {
-        int length = bytes.length - Integer.BYTES;
-        if (length < 0 || Encoding.crc(bytes, length) != ByteBuffer.wrap(bytes).getInt(length)) {
-            throw new IOException(Bucket.BAD_CHECKSUM);
-        }
-        return Encoding.decode(bytes, Manifest::read);
+        return Encoding.decodeChecked(bytes, Manifest::read);
     }
 
     private void write(DataOutputStream out) throws IOException {
@@ -124,8 +115,7 @@ public record Manifest(
                         in));
     }
 
-    private static <K, V> Map<K, V> readMap(Encoding.Reader<Map.Entry<K, V>> reader, DataInputStream in)
-            throws IOException {
+    static <K, V> Map<K, V> readMap(Encoding.Reader<Map.Entry<K, V>> reader, DataInputStream in) throws IOException {
         return Encoding.readList(reader, in).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 }

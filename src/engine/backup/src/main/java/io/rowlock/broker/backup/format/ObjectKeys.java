@@ -39,6 +39,10 @@ public record ObjectKeys(String clusterId) {
         return manifests() + id;
     }
 
+    public String deleted() {
+        return root() + "deleted/";
+    }
+
     public String sections() {
         return root() + "sections/";
     }

@@ -71,6 +71,14 @@ public final class MeteredStore implements ObjectStore {
     }
 
     @Override
+    public void copyFrom(ObjectStore source, String sourceKey, String key, int length) throws IOException {
+        puts.count(() -> {
+            store.copyFrom(source instanceof MeteredStore metered ? metered.store : source, sourceKey, key, length);
+            return true;
+        });
+    }
+
+    @Override
     public String location() {
         return store.location();
     }

@@ -51,7 +51,7 @@ final class PartitionUpload {
 
     private final BucketContext node;
     private final ManifestCache manifests;
-    private final Partition partition;
+    final Partition partition;
     private final int leaderEpoch;
 
     // Guarded by this object's lock.
@@ -68,6 +68,7 @@ final class PartitionUpload {
     private long target = -1;
     private long goal = -1;
     private boolean trimDue;
+    private boolean finishing;
     private boolean damaged;
     private boolean checkDue;
     private long nextCheckNanos;
@@ -197,6 +198,32 @@ final class PartitionUpload {
                         problem == null && progress.isOutdated()
                                 ? "its whole compacted log is being uploaded again"
                                 : problem);
+    }
+
+    /**
+     * Returns the index for a deleted topic's object, and uploads the rest of the log. It leaves the offers for manifests alone.
+     *
+     * @param view from after the topic's last append
+     */
+    synchronized UploadedPartition finish(Manifest published, PartitionView view) {
+        follow(published);
+        trimDue |= !finishing;
+        finishing = true;
+        goal = view.lastStableOffset();
+        startIfDue();
+        PartitionIndex index = progress.index();
+        long end = view.leaderLog().endOffset();
+        return new UploadedPartition()
+                .setTopicId(id().topicId())
+                .setIndex(id().index())
+                .setLeaderEpoch(leaderEpoch)
+                .setTarget(end)
+                .setSettled(
+                        !trimDue && index.end() >= end && new LogComparison(index, view.leaderLog()).logExtendsBucket())
+                .setListing(index.encode())
+                .setLosses(List.copyOf(losses))
+                .setDamage(describeDamage(view))
+                .setProblem(partition.settings().remote().copyDisabled() ? "remote.log.copy.disable is set" : problem);
     }
 
     private void noteDamage(boolean lacksObject, boolean newFlush) {

@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.BackupPartitionsRequest;
 import io.rowlock.protocol.message.BackupPartitionsResponse;
 import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
@@ -18,8 +19,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Runs the uploads of the partitions that this node leads. An idle partition causes no request. Thread-safe. */
 public final class Uploader implements RunningUploads {
@@ -79,6 +84,35 @@ public final class Uploader implements RunningUploads {
                 (upload, view) ->
                         offers.add(upload.offer(published, request.flush(), damaged.contains(upload.id()), view)));
         return new BackupPartitionsResponse().setPartitions(offers);
+    }
+
+    /** Serves BackupPartitions for topics that are being deleted. It omits a partition that still accepts records. */
+    public CompletionStage<BackupPartitionsResponse> finish(
+            ReplicaManager partitions, BackupPartitionsRequest request) {
+        Manifest published = manifests.verified();
+        if (published == null || !node.store().location().equals(request.location())) {
+            return CompletableFuture.completedFuture(new BackupPartitionsResponse());
+        }
+        Set<UUID> topics = Set.copyOf(request.deleting());
+        List<PartitionUpload> stopped = new ArrayList<>();
+        forEachLed(partitions, (upload, view) -> {
+            if (topics.contains(upload.id().topicId())
+                    && upload.partition.settings().remote().deleting()) {
+                stopped.add(upload);
+            }
+        });
+        return Stages.forEach(
+                        stopped,
+                        upload -> upload.partition
+                                .linkedLog()
+                                .state()
+                                .thenApply(state -> Stream.ofNullable(state)
+                                        .filter(each -> upload.isFor(
+                                                upload.partition, each.view().leaderEpoch()))
+                                        .map(each -> upload.finish(published, each.view()))
+                                        .toList()))
+                .thenApply(offers -> new BackupPartitionsResponse()
+                        .setPartitions(offers.stream().flatMap(List::stream).toList()));
     }
 
     @Override

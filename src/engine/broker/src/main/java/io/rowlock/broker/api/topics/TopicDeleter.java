@@ -25,12 +25,17 @@ public final class TopicDeleter {
         record Rejected(Reject rejection) implements Outcome {}
     }
 
-    private final MetadataStore store;
+    /** {@link MetadataStore#deleteTopics}, which a node with a bucket precedes with a last upload. */
+    public interface Deletion {
+        CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> ids);
+    }
+
+    private final Deletion store;
     private final ServedTopics served;
     private final TopicCreator creator;
     private final UnknownOutcomes<UUID> unknown;
 
-    public TopicDeleter(MetadataStore store, ServedTopics served, TopicCreator creator, Clock clock) {
+    public TopicDeleter(Deletion store, ServedTopics served, TopicCreator creator, Clock clock) {
         this.store = store;
         this.served = served;
         this.creator = creator;

@@ -33,8 +33,8 @@ class DeleteTopicsHandlerTest {
     private LongFunction<CompletionStage<Void>> awaitServed = cluster.metadata::awaitVersion;
     private final TopicCreator creator = new TopicCreator(
             cluster.store, (version, topics) -> cluster.metadata.awaitVersion(version), cluster.time, () -> null);
-    private final TopicDeleter deleter =
-            new TopicDeleter(cluster.store, (version, topics) -> awaitServed.apply(version), creator, cluster.time);
+    private final TopicDeleter deleter = new TopicDeleter(
+            cluster.store::deleteTopics, (version, topics) -> awaitServed.apply(version), creator, cluster.time);
     private BrokerSettings settings = BrokerSettings.DEFAULTS;
 
     private DeleteTopicsHandler handler() {

@@ -2,6 +2,7 @@ package io.rowlock.broker.coordinator.memory;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -15,6 +16,8 @@ import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.OffsetPage;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
+import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
+import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.SlotGrant;
 import io.rowlock.broker.coordinator.store.slot.SlotHolder;
@@ -86,6 +89,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     /** Copies this store and its metadata store. Running the result restores both. */
     public synchronized Runnable backUp() {
         followTimeline();
+        metadata.takeRestoredOffsets().forEach(this::storeRestored);
         Runnable restoreMetadata = metadata.backUp();
         InMemoryCoordinatorStore copy = new InMemoryCoordinatorStore(metadata, clock);
         copy.copyFrom(this);
@@ -121,6 +125,22 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
             transactions.onTimelineStarted();
         }
         producerIdFloor = floor;
+    }
+
+    private void storeRestored(SavedOffset saved) {
+        if (saved.kind() == SavedOffset.Kind.SHARE) {
+            shares.putWithNewEpoch(
+                    new SharePartitionKey(saved.groupId(), saved.topicId(), saved.partition()),
+                    -1,
+                    ShareState.startingAt(saved.offset()));
+        } else {
+            storeOffset(new OffsetCommit(
+                    new OffsetKey(saved.groupId(), saved.topicId(), saved.partition()),
+                    saved.offset(),
+                    -1,
+                    saved.metadata(),
+                    null));
+        }
     }
 
     public synchronized Contents contents() {
@@ -482,6 +502,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         try {
             synchronized (this) {
                 followTimeline();
+                metadata.takeRestoredOffsets().forEach(this::storeRestored);
                 return CompletableFuture.completedFuture(transaction.get());
             }
         } catch (RuntimeException e) {

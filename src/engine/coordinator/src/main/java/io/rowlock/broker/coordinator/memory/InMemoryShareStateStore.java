@@ -59,7 +59,7 @@ public final class InMemoryShareStateStore implements ShareStateStore {
         });
     }
 
-    private Stored putWithNewEpoch(SharePartitionKey key, int leaderEpoch, ShareState state) {
+    Stored putWithNewEpoch(SharePartitionKey key, int leaderEpoch, ShareState state) {
         Stored stored = new Stored(key, leaderEpoch, ++lastStateEpoch, state);
         rows.put(key, new Row(stored, 0));
         return stored;

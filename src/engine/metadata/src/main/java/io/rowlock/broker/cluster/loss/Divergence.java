@@ -74,6 +74,10 @@ public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, Lis
         Map<String, List<Divergence>> all = new HashMap<>();
         for (TopicInfo topic : image.topics()) {
             List<Divergence> own = new ArrayList<>(restoresOf(image, topic.id()));
+            RestoredTopic restored = RestoredTopic.of(topic.configs());
+            if (restored != null) {
+                own.add(restored.divergence());
+            }
             LinkedTopic link = LinkedTopic.of(topic.configs());
             long failedOverAt = LinkedTopic.failoverMillis(topic.configs());
             if (link != null && link.state().isFinal() && failedOverAt >= 0) {

@@ -29,6 +29,7 @@ import io.rowlock.broker.cluster.store.RollCallException;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import java.nio.ByteBuffer;
@@ -288,6 +289,15 @@ public final class InMemoryMetadataStore extends StateMachineStore {
     public long producerIdFloor() {
         synchronized (shared) {
             return shared.rows.entries.get(ProducerIdFloor.STORED);
+        }
+    }
+
+    /** Returns the offsets of the topics that were restored since the last call. */
+    public List<SavedOffset> takeRestoredOffsets() {
+        synchronized (shared) {
+            List<SavedOffset> offsets = List.copyOf(shared.rows.restoredOffsets);
+            shared.rows.restoredOffsets.clear();
+            return offsets;
         }
     }
 

@@ -12,6 +12,7 @@ import io.rowlock.broker.cluster.rules.RecoveryStatus;
 import io.rowlock.broker.cluster.rules.StoredPartition;
 import io.rowlock.broker.cluster.rules.StoredReport;
 import io.rowlock.broker.cluster.rules.StoredTopic;
+import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.util.Collection;
 import java.util.Collections;
@@ -26,6 +27,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads {@link InMemoryRows}. The store's monitor takes the place of all row locks. */
 record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReader {
@@ -181,5 +183,11 @@ record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReade
     @Override
     public List<StoredReport> completeReplicaReports() {
         return List.copyOf(rows.replicaReports.values());
+    }
+
+    /** The offsets are in another store, so a restore takes those of the backup. */
+    @Override
+    public @Nullable KeptOffsets keptOffsets(UUID topicId) {
+        return null;
     }
 }

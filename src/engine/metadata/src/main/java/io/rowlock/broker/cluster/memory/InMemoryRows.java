@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.rules.Lease;
 import io.rowlock.broker.cluster.rules.MetadataReader;
 import io.rowlock.broker.cluster.rules.PeerReport;
 import io.rowlock.broker.cluster.rules.StoredReport;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -68,6 +69,9 @@ final class InMemoryRows {
 
     /** The counter of each writer of transactions. */
     final Map<UUID, Long> writeCounters = new HashMap<>();
+
+    /** Until the group store takes them. */
+    final List<SavedOffset> restoredOffsets = new ArrayList<>();
 
     InMemoryRows(String clusterId, UUID history) {
         this.cluster = new MetadataReader.Cluster(clusterId, 0, 0);

@@ -231,4 +231,9 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
         rows.recovering.addAll(
                 new InMemoryReader(rows, nowNanos).allPartitions().keySet());
     }
+
+    @Override
+    public void write(MetadataChange.OffsetsRestored change) {
+        rows.restoredOffsets.addAll(change.offsets());
+    }
 }

@@ -20,6 +20,7 @@ import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.config.ReassignmentConfigs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -93,7 +94,9 @@ public final class BucketRestoreRules {
         for (TopicInfo topic : image.topics()) {
             topic.partitions().forEach(info -> partitions.put(new PartitionId(topic.id(), info.index()), info));
         }
-        tx.add(new TopicsCreated(image.topics().stream().map(StoredTopic::of).toList()));
+        tx.add(new TopicsCreated(image.topics().stream()
+                .map(topic -> StoredTopic.of(topic).withConfigs(PendingDeletion.removeFrom(topic.configs())))
+                .toList()));
         tx.add(new PartitionsCreated(partitions));
     }
 }

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,7 @@ public sealed interface MetadataChange {
         }
     }
 
-    /** Also deletes their partitions, configs and committed offsets. */
+    /** Also deletes their partitions, configs and committed offsets. A store may keep the offsets of a {@code PendingDeletion}. */
     record TopicsDeleted(Set<UUID> topicIds) implements MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {
@@ -176,6 +177,19 @@ public sealed interface MetadataChange {
         @Override
         public void writeTo(MetadataWriter writer) {
             writer.write(this);
+        }
+    }
+
+    /** The offsets of a topic that the same transaction creates. It also creates their groups. */
+    record OffsetsRestored(List<SavedOffset> offsets) implements MetadataChange {
+        @Override
+        public void writeTo(MetadataWriter writer) {
+            writer.write(this);
+        }
+
+        @Override
+        public void addTo(ChangeSummary summary) {
+            summary.other = true;
         }
     }
 

@@ -2,12 +2,14 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the rows of one transaction. It does not see that transaction's own changes, which are written afterwards.
@@ -49,6 +51,10 @@ public interface MetadataReader {
     MetadataEntries entries(Set<String> kinds);
 
     long nextProducerId();
+
+    /** Null unless the store has kept the offsets of this deleted topic. */
+    @Nullable
+    KeptOffsets keptOffsets(UUID topicId);
 
     /** Leaves out partitions that do not exist. */
     Map<PartitionId, StoredPartition> partitions(Collection<PartitionId> ids);

@@ -66,4 +66,6 @@ public interface MetadataWriter {
     void write(MetadataChange.NodeUnregistered change);
 
     void write(MetadataChange.EntriesChanged change);
+
+    void write(MetadataChange.OffsetsRestored change);
 }

@@ -29,6 +29,9 @@ import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.UnregisterResult;
 import io.rowlock.broker.cluster.store.WriteBatches;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.broker.cluster.undo.TopicRestore;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +42,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A metadata store whose rules are those of this package. A subclass supplies {@link #transact}, and implements what involves no
@@ -197,11 +201,23 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
     }
 
     @Override
+    public CompletionStage<Void> beginDeletion(List<UUID> topicIds, PendingDeletion mark) {
+        return WriteBatches.of(topicIds, id -> CONFIG_CHANGE_ROWS)
+                .submit(batch -> transact(Mode.BULK, tx -> TopicRules.beginDeletion(tx, batch, mark)))
+                .thenAccept(counts -> {});
+    }
+
+    @Override
     public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds) {
         return WriteBatches.of(topicIds)
                 .submitForMap(this::countDependentRows)
                 .thenCompose(rows -> WriteBatches.of(topicIds, id -> 1L + rows.getOrDefault(id, 0))
                         .submitForList(batch -> transact(Mode.BULK_ONCE, tx -> TopicRules.delete(tx, batch))));
+    }
+
+    @Override
+    public CompletionStage<Void> finishRestore(TopicRestore job, NewTopic topic, @Nullable List<SavedOffset> backedUp) {
+        return run(Mode.BULK, tx -> TopicRestoreRules.finish(tx, job, topic, backedUp));
     }
 
     @Override

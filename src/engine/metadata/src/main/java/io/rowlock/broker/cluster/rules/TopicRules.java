@@ -11,6 +11,8 @@ import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.cluster.undo.TopicRestore;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,6 +38,9 @@ final class TopicRules {
             versions.put(topic.id(), tx.version());
             takenNames.put(TopicInfo.collisionKey(topic.name()), topic.name());
         }
+        tx.entries().get(TopicRestore.STORED).values().stream()
+                .filter(TopicRestore::isRunning)
+                .forEach(job -> takenNames.putIfAbsent(TopicInfo.collisionKey(job.name()), job.name()));
         Nodes nodes = tx.read().nodes();
         List<StoredTopic> created = new ArrayList<>();
         Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
@@ -115,7 +120,7 @@ final class TopicRules {
         return results;
     }
 
-    private static void addNew(Map<PartitionId, PartitionInfo> partitions, NewPartitions added, Nodes nodes) {
+    static void addNew(Map<PartitionId, PartitionInfo> partitions, NewPartitions added, Nodes nodes) {
         int index = added.countBefore();
         for (List<Integer> replicas : added.replicas()) {
             partitions.put(
@@ -123,5 +128,17 @@ final class TopicRules {
                     PartitionRules.created(index, replicas, nodes::isInactive));
             index++;
         }
+    }
+
+    /** Returns the number of topics that it has marked. */
+    static int beginDeletion(MetadataTransaction tx, List<UUID> topicIds, PendingDeletion mark) {
+        List<StoredTopic> marked = tx.read().topics(topicIds, List.of()).stream()
+                .filter(topic -> !PendingDeletion.isIn(topic.configs()))
+                .map(topic -> topic.withConfigs(mark.addTo(topic.configs())))
+                .toList();
+        if (!marked.isEmpty()) {
+            tx.add(new MetadataChange.TopicConfigsChanged(marked));
+        }
+        return marked.size();
     }
 }

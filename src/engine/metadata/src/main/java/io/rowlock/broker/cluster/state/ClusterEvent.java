@@ -12,6 +12,7 @@ public enum ClusterEvent {
     FAILBACK("A failback"),
     ADDED_PARTITIONS("Partitions are added"),
     RECREATED_TOPIC("A topic is re-created"),
+    RESTORED_TOPIC("A topic is deleted and restored"),
     OFF_AND_ON("A feature is turned off and on");
 
     private final String title;

@@ -10,6 +10,7 @@ import static io.rowlock.broker.cluster.state.ClusterEvent.PROMOTION;
 import static io.rowlock.broker.cluster.state.ClusterEvent.REBUILD;
 import static io.rowlock.broker.cluster.state.ClusterEvent.RECREATED_TOPIC;
 import static io.rowlock.broker.cluster.state.ClusterEvent.RESTORE;
+import static io.rowlock.broker.cluster.state.ClusterEvent.RESTORED_TOPIC;
 import static io.rowlock.broker.cluster.state.ClusterEvent.UPGRADE;
 import static io.rowlock.broker.cluster.state.Effect.kept;
 import static io.rowlock.broker.cluster.state.Effect.rejected;
@@ -30,6 +31,7 @@ public enum StateKind {
     PLAIN_TOPICS(
             "records",
             Map.of("unclean-partition", NOT_RESTORED),
+            kept("If the deletion could upload them. Otherwise `rowlock doctor` lists the offsets.", RESTORED_TOPIC),
             kept(UPGRADE, REBUILD, PROMOTION, ADDED_PARTITIONS),
             reset(
                     "The new leader downloads the last backup. `rowlock doctor` lists the loss after the unclean election.",
@@ -45,6 +47,7 @@ public enum StateKind {
     COMPACTED_TOPICS(
             "compacted topics",
             Map.of(),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK),
             reset("As for records. Each key has its value of that time.", LOST_DISK, RESTORE, FAILOVER),
             kept(
@@ -57,6 +60,7 @@ public enum StateKind {
     TIERED_TOPICS(
             "tiered topics",
             Map.of("deleted-records", RESTORED, "manifest-adoption", RESTORED),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, FAILBACK, ADDED_PARTITIONS),
             reset("As for records.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
             kept("The copy has all records on disk until its promotion.", PROMOTION),
@@ -66,6 +70,9 @@ public enum StateKind {
     LINKED_TOPICS(
             "linked topics",
             Map.of("link-epoch", NOT_RESTORED),
+            reset(
+                    "A copy returns as an ordinary topic. If the source restores its topic, the copy stops. `link status` lists both.",
+                    RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK),
             kept("The link copies the missing records again.", LOST_DISK, RESTORE),
             kept("A copy that cannot be verified stops, with a problem in `link status`.", LOST_COMMITS, REBUILD),
@@ -78,6 +85,9 @@ public enum StateKind {
     TRANSACTIONS(
             "transactions",
             Map.of("producer-id-floor", RESTORED),
+            kept(
+                    "If one stays open during the deletion, its partitions lose all records from its first on. `rowlock doctor` lists them.",
+                    RESTORED_TOPIC),
             kept(UPGRADE, ADDED_PARTITIONS, OFF_AND_ON),
             reset(
                     "A transaction loses its records in those partitions, and keeps the others.",
@@ -95,6 +105,7 @@ public enum StateKind {
     GROUP_OFFSETS(
             "offsets of classic, consumer and streams groups",
             Map.of(),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK, OFF_AND_ON),
             kept(
                     "An offset may then be beyond the end. Reset it before producers continue, as `rowlock doctor` says.",
@@ -112,6 +123,7 @@ public enum StateKind {
     SHARE_OFFSETS(
             "progress of share groups",
             Map.of(),
+            kept("Only the start offset. Acknowledged records above it are delivered again.", RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, OFF_AND_ON),
             reset(
                     "Older or missing, which `rowlock doctor` lists. A group without offsets follows `share.auto.offset.reset`.",
@@ -127,6 +139,7 @@ public enum StateKind {
     GROUP_SETTINGS(
             "group settings",
             Map.of("group-config", RIGHTS, "link-group-config", RESTORED),
+            kept(RESTORED_TOPIC),
             kept(
                     UPGRADE,
                     LOST_DISK,
@@ -142,6 +155,7 @@ public enum StateKind {
     TOPIC_SETTINGS(
             "topic settings, also inherited ones",
             Map.of(),
+            reset("Retention is off, and the command prints its former values. The others are kept.", RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, OFF_AND_ON),
             kept("If a running node, or a snapshot in a rebuild, knows them.", LOST_COMMITS, REBUILD),
             kept("The original's startup defaults become dynamic settings, which the report lists.", RESTORE),
@@ -154,6 +168,7 @@ public enum StateKind {
     ACLS(
             "ACLs",
             Map.of("acl", RIGHTS, "restored-rights", NOT_RESTORED),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             kept(
                     "If no node can verify them, the cluster serves only super users until you confirm them.",
@@ -179,6 +194,7 @@ public enum StateKind {
                     RIGHTS,
                     "client-metrics",
                     RIGHTS),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             kept("As for ACLs.", LOST_COMMITS, REBUILD),
             reset("As for ACLs.", RESTORE),
@@ -190,6 +206,7 @@ public enum StateKind {
     SCHEMAS(
             "schemas",
             Map.of(),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             kept("The nodes write them back.", LOST_COMMITS, REBUILD),
             reset("Those of the backup, which cover its records. The report counts them.", RESTORE),
@@ -212,6 +229,7 @@ public enum StateKind {
                     RIGHTS,
                     "owned-subject",
                     RIGHTS),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, LOST_COMMITS, REBUILD, RESTORE, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             reset(
                     "Each cluster has its own. Run `rowlock apply` there, which prints the differences.",
@@ -221,6 +239,7 @@ public enum StateKind {
     LINKS(
             "links",
             Map.of("link", RIGHTS, "link-removed-deny", RESTORED, "link-findings", RESTORED),
+            kept(RESTORED_TOPIC),
             kept(
                     UPGRADE,
                     LOST_DISK,
@@ -236,6 +255,7 @@ public enum StateKind {
     POSITIONS(
             "SQL positions in an attached database",
             Map.of("restored-topic", RESTORED),
+            kept("[Move them](../manage/restore-topic.md#positions-in-an-applications-database).", RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, ADDED_PARTITIONS, OFF_AND_ON),
             kept("A consumer that passes leader epochs detects the lost records.", LOST_DISK),
             reset(
@@ -250,6 +270,7 @@ public enum StateKind {
     OUTBOX(
             "outbox rows and scheduled records in an attached database",
             Map.of(),
+            kept("Rows are parked while the topic is missing, unless the relay creates it again.", RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             kept(
                     "Waiting rows are relayed. A batch whose outcome is unknown is parked.",
@@ -261,6 +282,7 @@ public enum StateKind {
     TABLES(
             "materialized tables",
             Map.of(),
+            kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, ADDED_PARTITIONS, OFF_AND_ON),
             reset("The table drops the lost records, and parks a notice.", LOST_DISK),
             kept(
@@ -283,6 +305,7 @@ public enum StateKind {
                     RESTORED,
                     "cluster-secret",
                     NOT_UPLOADED),
+            kept(RESTORED_TOPIC),
             kept(
                     UPGRADE,
                     LOST_DISK,
@@ -298,6 +321,7 @@ public enum StateKind {
     FEATURE_LEVELS(
             "feature levels",
             Map.of("feature", RESTORED),
+            kept(RESTORED_TOPIC),
             kept(
                     LOST_DISK,
                     LOST_COMMITS,
@@ -310,9 +334,24 @@ public enum StateKind {
                     RECREATED_TOPIC),
             kept("Raised once all nodes support them.", UPGRADE),
             rejected("A level cannot be lowered.", OFF_AND_ON)),
+    DELETED_TOPICS(
+            "deleted topics and their restores",
+            Map.of("topic-restore", NOT_UPLOADED),
+            kept(RESTORED_TOPIC),
+            kept(LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC),
+            kept("Until all nodes are upgraded, a deletion saves nothing beyond the last manifest.", UPGRADE),
+            reset(
+                    "A running restore fails, and you repeat it. `rowlock doctor` lists a restore with older group offsets.",
+                    LOST_COMMITS,
+                    REBUILD),
+            reset("Each cluster lists and restores only its own.", RESTORE, PROMOTION, FAILOVER, FAILBACK),
+            rejected(
+                    "A topic that `remote.log.copy.disable` has taken out of the backup cannot be restored.",
+                    OFF_AND_ON)),
     BACKUPS(
             "backups and reported losses",
             Map.of("backup", NOT_UPLOADED, "restored-from", RESTORED, "loss", RESTORED),
+            kept(RESTORED_TOPIC),
             kept(
                     UPGRADE,
                     LOST_DISK,

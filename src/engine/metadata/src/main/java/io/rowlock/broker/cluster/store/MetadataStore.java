@@ -3,11 +3,15 @@ package io.rowlock.broker.cluster.store;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.broker.cluster.undo.TopicRestore;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The source of truth for cluster metadata: PostgreSQL for a node, and memory for tests and embedded brokers. A result
@@ -71,6 +75,17 @@ public interface MetadataStore {
      * store rejects a name that is taken.
      */
     CompletionStage<List<CreateTopicResult>> createTopics(List<NewTopic> topics);
+
+    /**
+     * Creates a restored topic with its group offsets, and removes the job. If that is not possible, the job has the reason.
+     * It has none if only the topic that it replaces is in the way. Idempotent.
+     *
+     * @param backedUp the offsets for the case that the store has kept none, or null if they are damaged
+     */
+    CompletionStage<Void> finishRestore(TopicRestore job, NewTopic topic, @Nullable List<SavedOffset> backedUp);
+
+    /** Marks those of the topics that {@link #deleteTopics} would delete. Idempotent. */
+    CompletionStage<Void> beginDeletion(List<UUID> topicIds, PendingDeletion mark);
 
     /** Deletes topics with their partitions and configuration; one result per id, in the same order. */
     CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds);

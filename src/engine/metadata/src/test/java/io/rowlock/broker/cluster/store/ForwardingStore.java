@@ -2,11 +2,15 @@ package io.rowlock.broker.cluster.store;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.broker.cluster.undo.TopicRestore;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Delegates every call. Tests override the calls that they disturb. */
 public abstract class ForwardingStore implements MetadataStore {
@@ -90,5 +94,15 @@ public abstract class ForwardingStore implements MetadataStore {
     @Override
     public SeenWriteSequences seenSequences() {
         return store.seenSequences();
+    }
+
+    @Override
+    public CompletionStage<Void> finishRestore(TopicRestore job, NewTopic topic, @Nullable List<SavedOffset> backedUp) {
+        return store.finishRestore(job, topic, backedUp);
+    }
+
+    @Override
+    public CompletionStage<Void> beginDeletion(List<UUID> topicIds, PendingDeletion mark) {
+        return store.beginDeletion(topicIds, mark);
     }
 }

@@ -8,6 +8,7 @@ import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.Divergence;
+import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
@@ -75,8 +76,13 @@ final class SinkPlan {
         }
         start = new TreeMap<>();
         LinkedTopic link = LinkedTopic.of(topic.configs());
+        RestoredTopic restored = RestoredTopic.of(topic.configs());
         if (link != null && link.sourceTopicId().equals(sink.topicId())) {
-            sink.positions().forEach((partition, position) -> moveToCopy(link, partition, position));
+            sink.positions().forEach((partition, position) -> moveToCopy(link.copiedEnds(), partition, position));
+        } else if (restored != null && restored.formerId().equals(sink.topicId())) {
+            sink.positions().forEach((partition, position) -> moveToCopy(restored.ends(), partition, position));
+        } else if (restored != null && !isTable && sink.topicId() != null) {
+            skipRestored(restored);
         } else if (isTable && sink.topicId() != null) {
             // The table may be the only copy of the deleted topic.
             throw new IllegalStateException(
@@ -94,10 +100,26 @@ final class SinkPlan {
         }
     }
 
-    /** A promoted copy has the source's offsets up to its copied end, but other leader epochs. */
-    private void moveToCopy(LinkedTopic link, int partition, Position position) {
-        long copiedEnd =
-                partition < link.copiedEnds().size() ? link.copiedEnds().get(partition) : 0;
+    /** The sink has moved to a successor of the deleted topic, and has lost its positions. Reading again would repeat effects. */
+    private void skipRestored(RestoredTopic restored) {
+        for (int partition = 0; partition < restored.ends().size(); partition++) {
+            long end = restored.end(partition);
+            moveToCopy(restored.ends(), partition, new Position(end, -1, end));
+            if (end > 0) {
+                changes.parked()
+                        .add(Parked.at(
+                                partition,
+                                end,
+                                Reason.RECORDS_DELETED,
+                                "The topic was restored after the sink had read its successor. The sink continues at offset "
+                                        + end + ", and skips any record that it had not read before the deletion"));
+            }
+        }
+    }
+
+    /** A promoted or restored copy has the source's offsets up to its copied end, but other leader epochs. */
+    private void moveToCopy(List<Long> ends, int partition, Position position) {
+        long copiedEnd = partition < ends.size() ? ends.get(partition) : 0;
         Position moved = position.nextOffset() > copiedEnd
                 ? truncate(partition, position, copiedEnd, copiedEnd, true)
                 : new Position(position.nextOffset(), -1, copiedEnd);

@@ -1,6 +1,8 @@
 package io.rowlock.broker.partition.remote;
 
+import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.log.retention.RetentionConfig;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a topic uses the bucket.
@@ -9,8 +11,21 @@ import io.rowlock.log.retention.RetentionConfig;
  * @param copyDisabled {@code remote.log.copy.disable}
  * @param local the retention on the replicas' disks, if the topic is tiered
  * @param continuesInOutage {@code remote.log.outage.policy}
+ * @param deleting whether the last records are being uploaded before the topic is deleted
  */
-public record RemoteConfig(boolean tiered, boolean copyDisabled, RetentionConfig local, boolean continuesInOutage) {
+public record RemoteConfig(
+        boolean tiered,
+        boolean copyDisabled,
+        RetentionConfig local,
+        boolean continuesInOutage,
+        boolean deleting,
+        @Nullable RestoredTopic restored) {
 
-    public static final RemoteConfig DEFAULT = new RemoteConfig(false, false, RetentionConfig.KEEP_ALL, false);
+    public static final RemoteConfig DEFAULT =
+            new RemoteConfig(false, false, RetentionConfig.KEEP_ALL, false, false, null);
+
+    /** Whether a log that ends here lacks records that the topic was restored with. */
+    public boolean lacksRestoredRecords(int partition, long endOffset) {
+        return restored != null && endOffset < restored.end(partition);
+    }
 }

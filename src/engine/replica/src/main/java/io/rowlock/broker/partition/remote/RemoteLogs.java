@@ -82,6 +82,8 @@ public interface RemoteLogs {
      */
     default boolean holdsBack(
             Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
-        return false;
+        RemoteConfig config = partition.settings().remote();
+        return !config.copyDisabled()
+                && config.lacksRestoredRecords(partition.key().index(), log.endOffset());
     }
 }

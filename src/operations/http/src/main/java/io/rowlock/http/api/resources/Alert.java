@@ -41,6 +41,7 @@ record Alert(
                     "link-delayed",
                     "backup-problem",
                     "bucket-failing",
+                    "topic-restore-failing",
                     "partition-downloading",
                     "dropping-records",
                     "data-loss",

@@ -17,12 +17,9 @@ import io.rowlock.http.api.request.Sorting;
 import io.rowlock.http.json.Input;
 import io.rowlock.http.json.Int64;
 import io.rowlock.http.json.Schema;
-import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -185,20 +182,13 @@ public final class TopicRoutes {
         Topics.Summary summary = Topics.Summary.of(partitions);
         return new TopicSummary(
                 partitions.get(0).id().topic(),
-                kafkaText(partitions.get(0).topicId()),
+                Topics.idText(partitions.get(0).topicId()),
                 summary.partitions(),
                 summary.replicationFactor(),
                 summary.underReplicated(),
                 summary.leaderless(),
                 sum(partitions, logs::records),
                 sum(partitions, logs::size));
-    }
-
-    /** Formats a topic id as Kafka's tools do. */
-    private static String kafkaText(UUID id) {
-        ByteBuffer bytes =
-                ByteBuffer.allocate(16).putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
     }
 
     /** Returns null if a part is unknown. */

@@ -1,4 +1,4 @@
-package io.rowlock.store.group;
+package io.rowlock.broker.cluster.undo;
 
 import java.util.UUID;
 
@@ -19,5 +19,9 @@ public record SavedOffset(Kind kind, String groupId, UUID topicId, int partition
     /** The same offset, or {@code end} if that is lower. */
     public SavedOffset atMost(long end) {
         return offset <= end ? this : new SavedOffset(kind, groupId, topicId, partition, end, metadata);
+    }
+
+    public SavedOffset inTopic(UUID other) {
+        return new SavedOffset(kind, groupId, other, partition, offset, metadata);
     }
 }

@@ -1,0 +1,142 @@
+package io.rowlock.broker.cluster.undo;
+
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A stored job that restores one topic from the bucket. It reserves the name until it fails, and ends with the topic's creation.
+ *
+ * @param source the key of a deleted topic's object, or a manifest's id
+ * @param replaces the topic that has the name now, and is deleted after the copy
+ * @param timeline the {@code ProducerIdFloor} at the start
+ */
+public record TopicRestore(
+        String name,
+        UUID topicId,
+        UUID formerId,
+        String source,
+        @Nullable UUID replaces,
+        long timeline,
+        long totalBytes,
+        Status status) {
+    /** By name: {@code [name] -> [the other fields]}. */
+    public static final EntryKind<SortedMap<String, TopicRestore>> STORED =
+            new EntryKind<>("topic-restore", TopicRestore::decode);
+
+    private static final int PROBLEM_LENGTH_MAX = 1_000;
+
+    /** A job only moves forward. */
+    public enum Phase {
+        COPYING,
+        /** A manifest lists the whole copy. */
+        CREATING,
+        FAILED
+    }
+
+    /**
+     * @param problem why the job waits or has failed, or empty
+     * @param manifest the number of the second manifest with the whole copy, which the topic's creation waits for
+     */
+    public record Status(Phase phase, long copiedBytes, String problem, long manifest) {
+        public Status {
+            problem = problem.substring(0, Math.min(problem.length(), PROBLEM_LENGTH_MAX))
+                    .replace('\0', ' ');
+        }
+    }
+
+    public static Collection<TopicRestore> in(MetadataImage image) {
+        return image.entries().get(STORED).values();
+    }
+
+    public static List<TopicRestore> in(MetadataImage image, Phase phase) {
+        return in(image).stream().filter(job -> job.status.phase == phase).toList();
+    }
+
+    public boolean isRunning() {
+        return status.phase != Phase.FAILED;
+    }
+
+    public boolean reserves(String other) {
+        return isRunning() && TopicInfo.collisionKey(name).equals(TopicInfo.collisionKey(other));
+    }
+
+    /** Whether the job is among the stored ones, and still in this phase. */
+    public boolean isCurrent(Map<String, TopicRestore> stored) {
+        TopicRestore now = stored.get(name);
+        return now != null && now.topicId.equals(topicId) && now.status.phase == status.phase;
+    }
+
+    /** Does nothing if the job has ended or moved on. */
+    public void update(EntryEditor entries, Status next) {
+        if (isCurrent(entries.get(STORED))) {
+            store(entries, next);
+        }
+    }
+
+    public void fail(EntryEditor entries, String problem) {
+        update(entries, new Status(Phase.FAILED, status.copiedBytes, problem, 0));
+    }
+
+    public void delay(EntryEditor entries, String problem) {
+        update(entries, new Status(status.phase, status.copiedBytes, problem, status.manifest));
+    }
+
+    /** Whether a job waits for a manifest after this one. */
+    public static boolean needsManifestAfter(MetadataImage image, long number) {
+        return in(image).stream().anyMatch(job -> job.status.manifest > number);
+    }
+
+    public void store(EntryEditor entries, Status next) {
+        List<String> value = Stream.<Object>of(
+                        topicId,
+                        formerId,
+                        source,
+                        Objects.toString(replaces, ""),
+                        timeline,
+                        totalBytes,
+                        next.phase,
+                        next.copiedBytes,
+                        next.problem,
+                        next.manifest)
+                .map(String::valueOf)
+                .toList();
+        entries.update(STORED, Map.of(List.of(name), value), Set.of());
+    }
+
+    public void removeFrom(EntryEditor entries) {
+        entries.update(STORED, Map.of(), Set.of(List.of(name)));
+    }
+
+    private static SortedMap<String, TopicRestore> decode(Map<List<String>, List<String>> rows) {
+        SortedMap<String, TopicRestore> jobs = new TreeMap<>();
+        rows.forEach((key, value) -> jobs.put(
+                key.get(0),
+                new TopicRestore(
+                        key.get(0),
+                        UUID.fromString(value.get(0)),
+                        UUID.fromString(value.get(1)),
+                        value.get(2),
+                        value.get(3).isEmpty() ? null : UUID.fromString(value.get(3)),
+                        Long.parseLong(value.get(4)),
+                        Long.parseLong(value.get(5)),
+                        new Status(
+                                Phase.valueOf(value.get(6)),
+                                Long.parseLong(value.get(7)),
+                                value.get(8),
+                                Long.parseLong(value.get(9))))));
+        return Collections.unmodifiableSortedMap(jobs);
+    }
+}
