@@ -146,6 +146,8 @@
     <test.argLine>-Xmx1g -Dio.netty.leakDetection.level=advanced</test.argLine>
     <!-- Plugins such as Quarkus' add their own options here. -->
     <argLine/>
+    <!-- .ci/run adds options that depend on the machine. -->
+    <ci.argLine/>
     <!-- How many of a module's test classes run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
     <!-- The profiles "safety" and "long" select the other tiers: see docs/contributing/testing.md. -->
@@ -587,7 +589,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire-plugin.version}</version>
           <configuration>
-            <argLine>@{argLine} -XX:+UseSerialGC ${test.tuning} ${test.argLine}</argLine>
+            <argLine>@{argLine} -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote ${test.tuning} ${test.argLine} ${ci.argLine}</argLine>
             <forkCount>${test.forks}</forkCount>
             <groups>${test.groups}</groups>
             <systemPropertyVariables>

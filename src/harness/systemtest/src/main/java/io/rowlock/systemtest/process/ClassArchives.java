@@ -1,10 +1,11 @@
 package io.rowlock.systemtest.process;
 
+import static io.rowlock.systemtest.process.ShortLivedJvm.options;
+
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -16,7 +17,6 @@ final class ClassArchives {
     private static final String NODE = "node.jsa";
     private static final String KAFKA = "kafka.jsa";
     private static final String USE_ARCHIVE = "-XX:SharedArchiveFile=";
-    private static final List<String> SHORT_LIVED = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private ClassArchives() {}
 
@@ -33,12 +33,6 @@ final class ClassArchives {
     /** An archive fits only the jars that it was trained with. */
     static boolean isArchiveOption(String option) {
         return option.startsWith(USE_ARCHIVE);
-    }
-
-    private static List<String> options(String archive) {
-        List<String> options = new ArrayList<>(SHORT_LIVED);
-        options.add(archive);
-        return options;
     }
 
     private static Path directory() {

@@ -15,8 +15,8 @@ record NativeExecutable(Path path) {
     private static final Pattern SUPPORTED = Pattern.compile(
             "-D.*|-X(mx|ms|mn|ss).*|-XX:(MaxDirectMemorySize=.*|ActiveProcessorCount=.*|\\+ExitOnOutOfMemoryError)");
     /** These only tune HotSpot, and a native executable rejects them. */
-    private static final Pattern TUNING =
-            Pattern.compile("-XX:(\\+Use\\w+GC|\\+AlwaysPreTouch|TieredStopAtLevel=.*|SharedArchiveFile=.*)");
+    private static final Pattern TUNING = Pattern.compile(
+            "-XX:(\\+Use\\w+GC|\\+AlwaysPreTouch|.UnlockDiagnosticVMOptions|.BytecodeVerificationRemote|TieredStopAtLevel=.*|SharedArchiveFile=.*)");
 
     /** Returns the executable that {@value #PROPERTY} names, if it is set. */
     static Optional<NativeExecutable> configured() {

@@ -11,7 +11,7 @@ import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
-import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.ShortLivedJvm;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.SafetyTier;
@@ -100,11 +100,7 @@ class ExactlyOnceSqlTest {
     }
 
     private RunningCommand startApp() {
-        List<String> command = new ArrayList<>(List.of(
-                ServerProcess.java(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Dkafka.bootstrap.servers=" + node.bootstrap()));
+        List<String> command = new ArrayList<>(ShortLivedJvm.command("-Dkafka.bootstrap.servers=" + node.bootstrap()));
         Map.of("", own, "cluster.", cluster)
                 .forEach((name, database) -> command.addAll(List.of(
                         "-Dquarkus.datasource." + name + "jdbc.url=" + database.url(),

@@ -9,7 +9,7 @@ import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RunningCommand;
-import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.ShortLivedJvm;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.wait.Wait;
@@ -80,10 +80,7 @@ class HibernateReactiveTest {
 
     private RunningCommand startApp() {
         PostgresAccess role = database.application();
-        return RunningCommand.start(List.of(
-                ServerProcess.java(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
+        return RunningCommand.start(ShortLivedJvm.command(
                 "-Dkafka.bootstrap.servers=" + broker.bootstrapServers(),
                 "-Dquarkus.datasource.reactive.url=" + role.url().replace("jdbc:", ""),
                 "-Dquarkus.datasource.username=" + role.user(),

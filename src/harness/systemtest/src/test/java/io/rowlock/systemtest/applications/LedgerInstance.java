@@ -4,7 +4,7 @@ import io.rowlock.systemtest.process.DatabaseServer;
 import io.rowlock.systemtest.process.Link;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RunningCommand;
-import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.ShortLivedJvm;
 import io.rowlock.systemtest.process.TcpProxy;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,8 +17,7 @@ final class LedgerInstance implements AutoCloseable {
     final Link nodesLink = new Link();
 
     private final TcpProxy toDatabase;
-    private final List<String> command =
-            new ArrayList<>(List.of(ServerProcess.java(), "-Xmx192m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    private final List<String> command = new ArrayList<>(ShortLivedJvm.command("-Xmx192m"));
     private volatile RunningCommand process;
 
     /** Starts the process, which appends its log to a file in {@code home}. Its {@code name} is its PostgreSQL application name. */

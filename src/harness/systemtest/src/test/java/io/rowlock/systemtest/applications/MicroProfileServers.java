@@ -4,6 +4,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.EngineLibraries;
 import io.rowlock.systemtest.process.ImageJava;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.ShortLivedJvm;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.RequiredTool;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 record MicroProfileServers(Path home, int httpPort, PostgresAccess database, String properties) {
 
     private static final Path BUILD = ProjectLayout.root().resolve("src/harness/microprofile-app/target");
-    private static final List<String> JVM = List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+    private static final List<String> JVM = ShortLivedJvm.options("-Xmx384m");
     private static final Path JAVA = Path.of(System.getProperty("java.home"));
 
     private static final String SQL_CHANNELS = """
