@@ -207,6 +207,10 @@ public final class TopicConfigs {
             .brokerName("log.cleaner.min.cleanable.ratio")
             .documented("The share of a log that must be uncompacted before the cleaner compacts it.");
 
+    private static final Setting DELETION_PROTECTION = Setting.named(DeletionProtection.NAME, BOOLEAN, "false")
+            .documented(
+                    "Whether to reject the topic's deletion, DeleteRecords, and settings that delete records sooner.");
+
     // Replication
 
     public static final Setting LEADER_REPLICATION_THROTTLED_REPLICAS = Setting.named(
@@ -258,10 +262,14 @@ public final class TopicConfigs {
             FOLLOWER_REPLICATION_THROTTLED_REPLICAS,
             DEAD_LETTER_GROUP_ENABLE);
 
-    private static final Map<String, Setting> ALL =
-            byName(Stream.of(STORED, TieringConfigs.ALL, SchemaConfigs.ALL, InactiveTopicConfigs.ALL)
-                    .flatMap(List::stream)
-                    .toList());
+    private static final Map<String, Setting> ALL = byName(Stream.of(
+                    STORED,
+                    TieringConfigs.ALL,
+                    SchemaConfigs.ALL,
+                    InactiveTopicConfigs.ALL,
+                    List.of(DELETION_PROTECTION))
+            .flatMap(List::stream)
+            .toList());
 
     private TopicConfigs() {}
 
@@ -315,6 +323,8 @@ public final class TopicConfigs {
 
     /** Whether Apache Kafka lacks the setting. DescribeConfigs lists it only for topics that set it. */
     public static boolean isRowlocks(String name) {
-        return SchemaConfigs.contains(name) || name.equals(TieringConfigs.OUTAGE_POLICY.name());
+        return SchemaConfigs.contains(name)
+                || name.equals(TieringConfigs.OUTAGE_POLICY.name())
+                || name.equals(DELETION_PROTECTION.name());
     }
 }

@@ -32,6 +32,8 @@ record SettingChange(
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,30}(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
 
+    static final String PROTECTION = "deletion.protection";
+
     /** A lower value deletes records sooner. A negative one is no limit. */
     private static final Set<String> LIMITS =
             Set.of("retention.ms", "retention.bytes", "delete.retention.ms", "min.compaction.lag.ms");
@@ -52,12 +54,19 @@ record SettingChange(
             }
         });
         current.forEach((name, setting) -> {
-            if (isOwn(setting) && !declared.containsKey(name) && !Vocabulary.isThrottle(name)) {
+            // The cluster stores the retention that a protected topic inherits.
+            boolean pinned = isProtected(current) && (LIMITS.contains(name) || name.equals("cleanup.policy"));
+            if (isOwn(setting) && !pinned && !declared.containsKey(name) && !Vocabulary.isThrottle(name)) {
                 changes.add(new SettingChange(name, setting.value(), null, inherited(setting)));
             }
         });
         changes.sort(Comparator.comparing(SettingChange::name));
         return changes;
+    }
+
+    private static boolean isProtected(Map<String, DescribeConfigsResourceResult> settings) {
+        DescribeConfigsResourceResult setting = settings.get(PROTECTION);
+        return setting != null && Boolean.parseBoolean(setting.value());
     }
 
     private static boolean isOwn(DescribeConfigsResourceResult setting) {
@@ -109,7 +118,7 @@ record SettingChange(
         }
         return switch (name) {
             case "cleanup.policy" -> true;
-            case "remote.storage.enable" -> isSame(name, before, "true");
+            case "remote.storage.enable", PROTECTION -> isSame(name, before, "true");
             case "unclean.leader.election.enable" -> !isSame(name, after, "false");
             default -> false;
         };

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.SchemaConfigs;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Applies alter-config operations to the current settings, with Kafka's errors and messages. */
@@ -60,6 +62,17 @@ final class ConfigEdits {
                             "A link copies this topic and its settings. Change them in its source.");
                 }
                 BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
+                DeletionProtection.checkAvailable(next, features.isEnabled(Feature.RECOVERY));
+                if (DeletionProtection.isOn(next)) {
+                    DeletionProtection.pinRetention(next, ofEachNode(overrides));
+                }
+                List<String> violations = DeletionProtection.violations(current, next, broker);
+                if (!violations.isEmpty()) {
+                    return new Reject(
+                            ErrorCode.POLICY_VIOLATION,
+                            "The topic is protected, and this change of " + String.join(" and ", violations)
+                                    + " can delete records. " + DeletionProtection.REMEDY);
+                }
                 TopicSettings.checkConsistency(next, broker);
                 TieringRules.checkOutagePolicy(next, features.isEnabled(Feature.RECOVERY));
                 SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
@@ -70,6 +83,15 @@ final class ConfigEdits {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }
         };
+    }
+
+    /** The id -1 stands for the nodes without values of their own. */
+    private List<BrokerSettings> ofEachNode(BrokerOverrides overrides) {
+        return Stream.concat(
+                        Stream.of(self, -1),
+                        overrides.byNode().keySet().stream().sorted())
+                .map(node -> staticSettings.withUsable(overrides, node, unusable -> {}))
+                .toList();
     }
 
     /** Validates the group's whole configuration. Its bounds are static broker settings. */

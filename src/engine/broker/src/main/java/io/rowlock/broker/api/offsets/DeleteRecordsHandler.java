@@ -5,7 +5,9 @@ import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.partition.DeleteRecordsOutcome;
 import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.Partition;
@@ -137,14 +139,16 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
                 .toCompletableFuture();
     }
 
-    private static ErrorCode validate(String topic, Partition partition, PartitionView view, long offset) {
+    private ErrorCode validate(String topic, Partition partition, PartitionView view, long offset) {
         if (TopicNames.isInternal(topic)) {
             return ErrorCode.INVALID_TOPIC_EXCEPTION;
         }
         if (view.status() != PartitionView.Status.LEADING) {
             return view.status().error();
         }
-        if (!partition.settings().log().retention().deleteEnabled()) {
+        TopicInfo info = metadata.cache().image().topic(partition.key().topicId());
+        if (!partition.settings().log().retention().deleteEnabled()
+                || (info != null && DeletionProtection.isOn(info.configs()))) {
             return ErrorCode.POLICY_VIOLATION;
         }
         boolean known = offset == HIGH_WATERMARK || (offset >= 0 && offset <= view.highWatermark());

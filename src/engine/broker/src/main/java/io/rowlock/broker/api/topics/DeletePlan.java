@@ -3,6 +3,7 @@ package io.rowlock.broker.api.topics;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DeleteTopicsResponse;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class DeletePlan {
 
     private static final UUID NO_ID = new UUID(0, 0);
+
+    static final Reject PROTECTED =
+            new Reject(ErrorCode.POLICY_VIOLATION, "The topic is protected. " + DeletionProtection.REMEDY);
 
     /**
      * A topic to be deleted.
@@ -68,7 +72,19 @@ final class DeletePlan {
         duplicateIds.forEach(id -> plan.reject(null, id, ErrorCode.INVALID_REQUEST, "Duplicate topic id."));
         plan.resolveIds(ids, image);
         plan.resolveNames(names, image, earlier);
+        plan.rejectProtected(image);
         return plan;
+    }
+
+    /** The store checks again, because the image may be outdated. */
+    private void rejectProtected(MetadataImage image) {
+        for (Target target : targets()) {
+            TopicInfo topic = image.topic(target.id());
+            if (topic != null && DeletionProtection.isOn(topic.configs())) {
+                targets.remove(target.id());
+                rejected.add(result(target.name(), target.id(), PROTECTED.error(), PROTECTED.message()));
+            }
+        }
     }
 
     private static <T> void addOnce(T value, Set<T> once, Set<T> more) {

@@ -65,6 +65,8 @@ public final class TopicDeleter {
             if (results.get(i) instanceof DeleteTopicResult.Deleted deleted) {
                 version = Math.max(version, deleted.version());
                 outcomes.add(new Outcome.Deleted());
+            } else if (results.get(i) instanceof DeleteTopicResult.Protected) {
+                outcomes.add(new Outcome.Rejected(DeletePlan.PROTECTED));
             } else if (target.id().equals(unknown.find(target.name()))) {
                 outcomes.add(new Outcome.Deleted());
             } else {

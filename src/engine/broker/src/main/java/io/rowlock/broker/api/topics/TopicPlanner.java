@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.SchemaConfigs;
@@ -100,6 +101,9 @@ final class TopicPlanner {
             for (CreatableTopicConfig config : requested.configs()) {
                 configs.put(config.name(), TopicConfigs.accept(config.name(), config.value()));
             }
+            DeletionProtection.checkAvailable(
+                    configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY));
+            DeletionProtection.pinRetention(configs, List.of(settings));
             TopicSettings.checkConsistency(configs, settings);
             TieringRules.checkOutagePolicy(
                     configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY));

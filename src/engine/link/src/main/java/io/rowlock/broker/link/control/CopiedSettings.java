@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.TieringConfigs;
@@ -69,6 +70,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
                                     result.resourceName(),
                                     of(result, defaults, local)
                                             .validatedIfPossible(features)
+                                            .protectedIfPossible(features)
                                             .tieredIfPossible(local, features));
                         } catch (InvalidSettingException | LinkException e) {
                             findings.accept(Findings.blocking(
@@ -107,7 +109,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
     private void add(DescribeConfigsResourceResult setting, Map<String, String> defaults) {
         String name = setting.name();
         boolean own = setting.configSource() == SET_ON_TOPIC;
-        if (LinkedTopic.LOCAL_SETTINGS.contains(name)) {
+        if (LinkedTopic.LOCAL_SETTINGS.contains(name) && !name.equals(DeletionProtection.NAME)) {
             if (own) {
                 omitted.add(name + " is not copied, because each cluster has its own value");
             }
@@ -140,6 +142,16 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         return this;
     }
 
+    /** A link turns the protection on unless the copy has a value, and never turns it off. */
+    private CopiedSettings protectedIfPossible(FeatureLevels features) {
+        values.remove(DeletionProtection.NAME, "false");
+        if (!features.isEnabled(Feature.RECOVERY) && values.remove(DeletionProtection.NAME) != null) {
+            omitted.add(DeletionProtection.NAME + " is not copied, because the feature "
+                    + Feature.RECOVERY.featureName() + " is off");
+        }
+        return this;
+    }
+
     /** Returns these settings without {@code remote.storage.enable} if this cluster cannot tier the topic. */
     private CopiedSettings tieredIfPossible(BrokerSettings local, FeatureLevels features) {
         try {
@@ -158,7 +170,7 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
     Map<String, String> addTo(Map<String, String> configs) {
         Map<String, String> next = LinkedTopic.settingsOf(configs);
         next.keySet().retainAll(LinkedTopic.LOCAL_SETTINGS);
-        next.putAll(values);
+        values.forEach(next::putIfAbsent);
         if (LinkedTopic.failbackMillis(configs) >= 0 && TieringConfigs.isEnabled(configs)) {
             // Only the bucket has the topic's older records.
             next.put(TieringConfigs.ENABLE.name(), "true");

@@ -9,6 +9,8 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceTopics;
@@ -28,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -170,9 +173,8 @@ final class TopicSync {
         for (LocalTopic topic : copying) {
             attempt(topic.name(), () -> grow(topic).ifPresent(added::add));
             CopiedSettings copied = settings.get(topic.name());
-            if (copied != null
-                    && !copied.addTo(topic.info().configs()).equals(topic.info().configs())) {
-                changed.add(topic.change(copied::addTo));
+            if (copied != null) {
+                follow(topic, copied).ifPresent(changed::add);
             }
         }
         for (String name : missing) {
@@ -197,6 +199,19 @@ final class TopicSync {
                 .thenCompose(done -> node.metadata().store().addPartitions(added))
                 .thenCompose(done -> LocalTopic.commit(node, changed))
                 .thenCompose(done -> node.metadata().catchUp());
+    }
+
+    private Optional<ConfigChange> follow(LocalTopic topic, CopiedSettings copied) {
+        BrokerSettings broker = node.settings().get();
+        Map<String, String> configs = topic.info().configs();
+        for (String name : DeletionProtection.violations(configs, copied.addTo(configs), broker)) {
+            findings.add(Findings.note(
+                    Findings.topic(topic.name()),
+                    name + " is not copied, because it can delete records, and the copy has deletion.protection"));
+        }
+        UnaryOperator<Map<String, String>> edit =
+                current -> DeletionProtection.permitted(current, copied.addTo(current), broker);
+        return edit.apply(configs).equals(configs) ? Optional.empty() : Optional.of(topic.change(edit));
     }
 
     /** All records of an added partition are newer than the copy, so skipping any of them is a loss. */
@@ -252,7 +267,8 @@ final class TopicSync {
                 name,
                 false,
                 place(List.of(), original.partitions().size(), factor),
-                link.addTo(settings.values()));
+                link.addTo(DeletionProtection.permitted(
+                        Map.of(), settings.values(), node.settings().get())));
     }
 
     private Optional<NewPartitions> grow(LocalTopic topic) {

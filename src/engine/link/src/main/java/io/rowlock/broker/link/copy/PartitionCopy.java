@@ -90,6 +90,9 @@ final class PartitionCopy {
     /** The stored announcement that covers the next batch, if it has that epoch. */
     private @Nullable SourceEpoch announced;
 
+    /** The source's log start at a time when the copy was empty. Protection does not cover the earlier records of its first batch. */
+    private long initialStart;
+
     private boolean raisingStart;
     private boolean storingDeadline;
 
@@ -264,6 +267,7 @@ final class PartitionCopy {
             deleteRecords(this::restart);
         } else if (result.offset() > end) {
             fetchOffset = result.offset();
+            initialStart = isEmpty() ? fetchOffset : initialStart;
             step = Step.FETCH;
         } else {
             follow(verified ? prefix.diverged(end) : prefix.onShorterLog(end));
@@ -375,6 +379,9 @@ final class PartitionCopy {
 
     /** What the source had deleted before the copy began is no loss. */
     private void reportAndSkipTo(long offset) {
+        if (waitsForProtection()) {
+            return;
+        }
         if (!hasBegun()) {
             skipTo(offset);
             return;
@@ -418,6 +425,9 @@ final class PartitionCopy {
             retry("the copy's last records are not committed yet");
             return;
         }
+        if (waitsForProtection()) {
+            return;
+        }
         enter(Step.BUSY);
         announced = null;
         then(starts.deleteBefore(view, end), deleted -> {
@@ -427,6 +437,25 @@ final class PartitionCopy {
                 retry("cannot delete the records that the source has deleted: " + deleted.error());
             }
         });
+    }
+
+    private boolean isEmpty() {
+        LogSnapshot log = partition.view().snapshot();
+        return log != null && partition.startOffset(log) >= end;
+    }
+
+    /** Starts again later if the copy must keep its records. They may expire, or an operator may end the protection. */
+    private boolean waitsForProtection() {
+        if (!starts.isProtected() || isEmpty()) {
+            return false;
+        }
+        enter(Step.BUSY);
+        note(
+                "the source has deleted all records of this copy, which has deletion.protection."
+                        + " Fail over to keep them, or set deletion.protection=false here to delete them and continue",
+                true);
+        then(starts.expireBefore(partition.view(), end), done -> restart());
+        return true;
     }
 
     private void followLogStart(long sourceStart) {
@@ -439,8 +468,11 @@ final class PartitionCopy {
             return;
         }
         raisingStart = true;
-
-        context.whenDone(starts.advanceTo(view, start), (done, failure) -> {
+        long unprotected = starts.isProtected() ? Math.min(start, initialStart) : start;
+        CompletionStage<Void> raised = unprotected > partition.startOffset(view.leaderLog())
+                ? starts.advanceTo(view, unprotected)
+                : starts.expireBefore(view, start);
+        context.whenDone(raised, (done, failure) -> {
             raisingStart = false;
             if (failure != null) {
                 note("cannot advance the log start offset: " + LinkException.describe(failure), false);

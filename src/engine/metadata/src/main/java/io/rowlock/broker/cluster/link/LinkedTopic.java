@@ -1,5 +1,6 @@
 package io.rowlock.broker.cluster.link;
 
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.TopicConfigs;
 import java.util.Arrays;
@@ -28,6 +29,7 @@ public record LinkedTopic(
 
     /** The settings that a link does not copy. Kafka's flush settings would turn off this cluster's syncs, and a paused upload would turn off its backup. */
     public static final Set<String> LOCAL_SETTINGS = Set.of(
+            DeletionProtection.NAME,
             TopicConfigs.FLUSH_MESSAGES.name(),
             TopicConfigs.FLUSH_MS.name(),
             TopicConfigs.PREALLOCATE.name(),

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.config.DeletionProtection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Creates, grows and deletes topics. Each topic of a call succeeds or fails by itself. */
 final class TopicRules {
@@ -98,9 +98,11 @@ final class TopicRules {
     }
 
     static List<DeleteTopicResult> delete(MetadataTransaction tx, List<UUID> topicIds) {
-        Set<UUID> existing = tx.read().topics(topicIds, List.of()).stream()
-                .map(StoredTopic::id)
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<UUID> existing = new HashSet<>();
+        Set<UUID> kept = new HashSet<>();
+        for (StoredTopic topic : tx.read().topics(topicIds, List.of())) {
+            (DeletionProtection.isOn(topic.configs()) ? kept : existing).add(topic.id());
+        }
         if (!existing.isEmpty()) {
             tx.add(new TopicsDeleted(Set.copyOf(existing)));
         }
@@ -110,7 +112,7 @@ final class TopicRules {
             results.add(
                     existing.remove(id)
                             ? new DeleteTopicResult.Deleted(tx.version())
-                            : new DeleteTopicResult.Unknown());
+                            : kept.contains(id) ? new DeleteTopicResult.Protected() : new DeleteTopicResult.Unknown());
         }
         return results;
     }

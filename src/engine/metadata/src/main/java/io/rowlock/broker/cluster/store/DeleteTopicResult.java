@@ -8,4 +8,7 @@ public sealed interface DeleteTopicResult {
 
     /** No topic has this id. An earlier call whose response was lost may have deleted it. */
     record Unknown() implements DeleteTopicResult {}
+
+    /** The topic stays, because it has {@code deletion.protection}. */
+    record Protected() implements DeleteTopicResult {}
 }
