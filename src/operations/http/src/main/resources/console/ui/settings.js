@@ -5,13 +5,13 @@ import { api, get, send } from '../core/http.js'
 import { currentQuery } from '../core/location.js'
 import { html, nothing } from '../core/render.js'
 import { unitExamples, withoutUnit } from '../core/units.js'
-import { confirmAction, openDialog } from './dialog.js'
+import { openDialog } from './dialog.js'
 import { input, select } from './fields.js'
 import { filterChoice, filterField, pagedList, paging } from './list.js'
 import { badge, notice, rowButton } from './page.js'
 
 const MAX_SETTINGS = 1000
-const LIMITS_RETENTION = /(^|\.)(retention\.|cleanup\.policy)/
+const LIMITS_RETENTION = /(^|\.)(retention\.|cleanup\.policy|remote\.storage\.enable)/
 const DELETION_WARNING = 'This setting can make the nodes delete records.'
 
 /**
@@ -68,22 +68,16 @@ function settingValue({ name, value, sensitive }) {
  */
 function editSetting(route, { name, value, type, sensitive, documentation }) {
   const options = { value: value ?? '', hint: documentation ?? undefined }
-  openDialog({
+  openChange(route, name, fields => withoutUnit(name, fields.value), {
     title: `Edit ${name}`,
     body: () => [
       type === 'boolean'
         ? select('Value', 'value', { true: 'true', false: 'false' }, options)
         : input('Value', 'value', { ...options, type: sensitive ? 'password' : 'text' }),
       unitExamples(name) ? html`<small class="muted">You can add a unit, as in ${unitExamples(name)}.</small>` : nothing,
-      LIMITS_RETENTION.test(name) ? notice('warning', DELETION_WARNING) : nothing,
     ],
-    action: {
-      label: 'Save',
-      async run(fields) {
-        await send('PATCH', api(route), { configs: { [name]: withoutUnit(name, fields.value) } })
-        return `Changed ${name}.`
-      },
-    },
+    label: 'Save',
+    done: `Changed ${name}.`,
   })
 }
 
@@ -92,13 +86,46 @@ function editSetting(route, { name, value, type, sensitive, documentation }) {
  * @param {Api<'Config'>} setting
  */
 function resetSetting(route, { name }) {
-  confirmAction({
+  openChange(route, name, () => null, {
     title: `Reset ${name}?`,
-    consequence: html`<p>The default value applies again. ${LIMITS_RETENTION.test(name) ? DELETION_WARNING : nothing}</p>`,
+    body: () => html`<p>The default value applies again.</p>`,
     label: 'Reset',
-    async run() {
-      await send('PATCH', api(route), { configs: { [name]: null } })
-      return `Reset ${name}.`
+    done: `Reset ${name}.`,
+  })
+}
+
+/**
+ * Opens a dialog that changes one setting. If that deletes records, it shows their number and asks again.
+ * @param {string} route
+ * @param {string} name
+ * @param {(fields: import('./fields.js').Fields) => string | null} valueOf
+ * @param {{ title: string, body: () => unknown, label: string, done: string }} texts
+ */
+function openChange(route, name, valueOf, { title, body, label, done }) {
+  const canDelete = LIMITS_RETENTION.test(name) && !route.startsWith('/groups/')
+  /** @type {{ value: string | null, warning: string } | undefined} */
+  let shown
+  openDialog({
+    title,
+    body: () => [body(), canDelete ? notice('warning', shown?.warning ?? DELETION_WARNING) : nothing],
+    edited() {
+      shown = undefined
     },
+    action: () => ({
+      label: shown ? 'Delete records' : label,
+      danger: Boolean(shown),
+      async run(fields) {
+        const value = valueOf(fields)
+        const changes = { configs: { [name]: value } }
+        if (canDelete && shown?.value !== value) {
+          /** @type {Api<'ConfigPreview'>} */
+          const { warning } = await send('POST', api(`${route}/preview`), changes)
+          shown = warning ? { value, warning } : undefined
+          if (shown) return undefined
+        }
+        await send('PATCH', api(route), changes)
+        return done
+      },
+    }),
   })
 }

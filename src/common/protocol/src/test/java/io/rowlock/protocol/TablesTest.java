@@ -55,7 +55,8 @@ class TablesTest {
                         ApiKey.DESCRIBE_PROBLEMS,
                         ApiKey.ACKNOWLEDGE_LOSSES,
                         ApiKey.SCRUB,
-                        ApiKey.DROP_DAMAGED);
+                        ApiKey.DROP_DAMAGED,
+                        ApiKey.PREVIEW_CONFIGS);
     }
 
     @Test

@@ -78,6 +78,8 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPa
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse.EpochEndOffset;
+import io.rowlock.protocol.message.PreviewConfigsRequest;
+import io.rowlock.protocol.message.PreviewConfigsResponse;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
@@ -150,6 +152,7 @@ class EveryVersionTest {
             ApiKey.DESCRIBE_PROBLEMS,
             ApiKey.ACKNOWLEDGE_LOSSES,
             ApiKey.SCRUB,
+            ApiKey.PREVIEW_CONFIGS,
             ApiKey.DROP_DAMAGED,
             ApiKey.DESCRIBE_BALANCER,
             ApiKey.APPLY_DECLARATIONS,
@@ -274,6 +277,7 @@ class EveryVersionTest {
             case ROTATE_CLUSTER_SECRET -> readsTheSecretsState(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
             case DESCRIBE_PROBLEMS -> describesProblems(version);
+            case PREVIEW_CONFIGS -> previewsOnlyTopicsAndNodes(version);
             case SCRUB -> scrubs(version);
             case DROP_DAMAGED -> dropsNoIntactRecords(version);
             case ACKNOWLEDGE_LOSSES -> acknowledgesLosses(version);
@@ -284,6 +288,11 @@ class EveryVersionTest {
             case DESCRIBE_LINKS -> describesLinks(version);
             default -> throw new AssertionError("nothing asks " + api);
         }
+    }
+
+    private void previewsOnlyTopicsAndNodes(int version) throws IOException {
+        PreviewConfigsResponse response = ask(ApiKey.PREVIEW_CONFIGS, version, new PreviewConfigsRequest());
+        assertThat(response.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }
 
     private void describesProblems(int version) throws IOException {

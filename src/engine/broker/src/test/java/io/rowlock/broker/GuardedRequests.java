@@ -90,6 +90,7 @@ import io.rowlock.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPartition;
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
+import io.rowlock.protocol.message.PreviewConfigsRequest;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.RotateClusterSecretRequest;
 import io.rowlock.protocol.message.ScrubRequest;
@@ -359,6 +360,12 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
             case DESCRIBE_PROBLEMS -> needs(new DescribeProblemsRequest(), onCluster(DESCRIBE));
+            case PREVIEW_CONFIGS ->
+                needs(
+                        new PreviewConfigsRequest()
+                                .setResourceType(TOPIC_CONFIGS)
+                                .setResourceName(topic),
+                        onTopic(ALTER_CONFIGS));
             case SCRUB -> needs(new ScrubRequest(), onCluster(ALTER));
             case DROP_DAMAGED -> needs(new DropDamagedRequest(), onCluster(ALTER));
             case ACKNOWLEDGE_LOSSES -> needs(new AcknowledgeLossesRequest(), onCluster(ALTER));

@@ -53,6 +53,11 @@ class AdministrationTest extends OnOneNode {
         user.press("Reset retention.ms");
         user.confirm("Reset", "Reset retention.ms.");
         user.seesRow("retention.ms 604800000 (7 d)");
+        kafka.fill("orders", 0, 10);
+        user.press("Edit retention.ms");
+        user.fill("Value", "1s" + ENTER);
+        user.sees("dialog", "This change deletes about 10 records.");
+        user.confirm("Delete records", "Changed retention.ms.");
 
         user.press("Delete topic");
         user.fill("Type the name to confirm", "order" + ENTER);

@@ -104,4 +104,25 @@ class ApplyTopicsTest extends OnAFreshNode {
         assertThat(run("topic list").lines()).hasSize(206);
         unchangedBy(0, yaml);
     }
+
+    @Test
+    void noFlagOverridesTheProtection() {
+        String yaml = topic("orders", "config: {deletion.protection: true}");
+        apply(yaml);
+        assertThat(unchangedBy(0, yaml).err()).contains("The cluster matches the files.");
+        String id = run("export --only topics").replaceFirst("(?s).*topicId: (\\S+).*", "$1");
+        for (String deleting : List.of(
+                own("TopicTombstone", "orders", "topicId: " + id), topic("orders", "config: {retention.ms: 1s}"))) {
+            assertThat(unchangedBy(1, deleting + topic("harmless", ""), "--allow-data-loss")
+                            .err())
+                    .contains("is protected");
+        }
+        assertThat(unchangedBy(1, topic("orders", "")).err()).contains("--allow-data-loss");
+
+        apply(topic("orders", ""), "--allow-data-loss");
+        as("admin").input("a").run("produce orders");
+        assertThat(unchangedBy(5, topic("orders", "config: {retention.ms: 0}"), "--check")
+                        .err())
+                .contains("deletes about 1 record.");
+    }
 }

@@ -161,4 +161,52 @@ class TopicCommandTest extends OnOneNode {
         assertThat(run("consume --help")).contains("%p partition", "'%s\\n'");
         assertThat(run("completion")).contains("complete -F _complete_rowlock", "reset-offsets", "--max-moves");
     }
+
+    @Test
+    void aProtectedTopicKeepsItsRecords() {
+        run("topic create guarded -c deletion.protection=true -c retention.ms=30d");
+        command().input("kept").run("produce guarded");
+        for (String line : List.of(
+                "delete guarded",
+                "trim guarded --before latest",
+                "alter guarded -c retention.ms=29d",
+                "alter guarded --delete-config retention.ms",
+                "alter guarded -c retention.bytes=1GiB",
+                "alter guarded -c cleanup.policy=compact",
+                "alter guarded -c deletion.protection=false -c retention.ms=1")) {
+            assertThat(fail(1, "topic " + line + " --yes")).contains("deletion.protection", "POLICY_VIOLATION");
+        }
+        run("topic alter guarded -c retention.ms=-1");
+        assertThat(run("consume guarded -e")).isEqualTo("kept\n");
+        run("topic alter guarded -c deletion.protection=false");
+        run("topic delete guarded --yes");
+    }
+
+    @Test
+    void countsTheRecordsThatASettingDeletesAndAsksOnlyOnATerminal() {
+        run("topic create aged -c retention.ms=-1");
+        command()
+                .input("{\"value\":0,\"timestamp\":1}\n{\"value\":1,\"timestamp\":2}\n{\"value\":2}")
+                .run("produce aged --from-json");
+
+        assertThat(command()
+                        .typing("n")
+                        .start("topic alter aged -c retention.ms=1d")
+                        .expect(1)
+                        .err())
+                .contains("deletes about 2 records.", "Nothing was changed.");
+        assertThat(command()
+                        .typing("n")
+                        .start("topic alter aged -c cleanup.policy=compact")
+                        .expect(1)
+                        .err())
+                .contains("Of about 3 records");
+        assertThat(command()
+                        .typing("n")
+                        .run("topic alter aged -c retention.bytes=1GiB")
+                        .err())
+                .isEmpty();
+        assertThat(command().run("topic alter aged -c retention.ms=1d").err()).contains("deletes about 2 records.");
+        assertThat(run("topic describe aged")).contains("86400000");
+    }
 }

@@ -3,6 +3,7 @@ package io.rowlock.admin;
 import io.rowlock.client.wire.AdminRequest;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.rowlock.protocol.message.PreviewConfigsRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -77,6 +78,25 @@ public final class Configs {
     /** Applies all changes or none. */
     public void alter(List<AlterableConfig> changes) {
         call(AdminRequest.alterConfigs(type, name, changes), "change " + subject);
+    }
+
+    /** Counts the records that the changes would delete. Each must set or delete a value. */
+    public DeletionPreview preview(List<AlterableConfig> changes) {
+        PreviewConfigsRequest request = new PreviewConfigsRequest()
+                .setResourceType(type)
+                .setResourceName(name)
+                .setConfigs(changes.stream()
+                        .map(each -> new PreviewConfigsRequest.PreviewedConfig()
+                                .setName(each.name())
+                                .setValue(each.value()))
+                        .toList());
+        return DeletionPreview.of(
+                session,
+                () -> type == BROKER && !name.isEmpty()
+                        ? List.of(Integer.parseInt(name))
+                        : session.cluster().live(),
+                request,
+                "change " + subject);
     }
 
     private <T> T call(AdminRequest<T> request, String action) {

@@ -15,6 +15,7 @@ import io.rowlock.broker.api.configs.DescribeConfigsHandler;
 import io.rowlock.broker.api.configs.IncrementalAlterConfigsHandler;
 import io.rowlock.broker.api.configs.ListConfigResourcesHandler;
 import io.rowlock.broker.api.configs.NodeDescription;
+import io.rowlock.broker.api.configs.PreviewConfigsHandler;
 import io.rowlock.broker.api.metadata.DescribeClusterHandler;
 import io.rowlock.broker.api.replicas.AlterPartitionReassignmentsHandler;
 import io.rowlock.broker.api.replicas.AlterReplicaLogDirsHandler;
@@ -86,6 +87,16 @@ public final class ClusterAssembly implements FeatureAssembly {
                 ConfigAuthorization.incrementalAlterConfigs(),
                 ConfigChanges::incrementalAlterConfigs,
                 new IncrementalAlterConfigsHandler(alterer));
+        apis.serve(
+                ApiKey.PREVIEW_CONFIGS,
+                ConfigAuthorization.previewConfigs(),
+                new PreviewConfigsHandler(
+                        node.id(),
+                        image,
+                        node.staticSettings(),
+                        node.partitions(),
+                        node.clock(),
+                        node.requestReaders()));
         apis.serve(
                 ApiKey.LIST_CONFIG_RESOURCES,
                 ConfigAuthorization.listConfigResources(),

@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.api.configs.ResourceTypes;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -10,6 +11,7 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
+import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.net.peer.ReceivedRecords;
 import io.rowlock.ports.Clock;
@@ -21,17 +23,23 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.protocol.message.DeleteRecordsRequest;
+import io.rowlock.protocol.message.DeleteRecordsResponse;
 import io.rowlock.protocol.message.DescribeProblemsRequest;
 import io.rowlock.protocol.message.DescribeProblemsResponse;
 import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
+import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
+import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
 import io.rowlock.protocol.message.ProduceResponse;
+import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.wait.Wait;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +53,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One of several simulated clusters, with one node, a bucket and no random faults. Its calls advance the time until they complete. */
@@ -215,5 +224,58 @@ public final class SimSite {
         return topic(topic).partitions().stream()
                 .flatMap(each -> read(topic, each.index(), 0).values().stream())
                 .toList();
+    }
+
+    /** Sets one setting of a topic, or of all nodes if the topic is empty. */
+    ErrorCode alter(String topic, String name, String value) {
+        var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource()
+                .setResourceType(topic.isEmpty() ? ResourceTypes.BROKER : ResourceTypes.TOPIC)
+                .setResourceName(topic)
+                .setConfigs(List.of(new IncrementalAlterConfigsRequest.AlterableConfig()
+                        .setName(name)
+                        .setValue(value)));
+        return ErrorCode.forCode(call(
+                        1,
+                        new IncrementalAlterConfigsRequest().setResources(List.of(resource)),
+                        IncrementalAlterConfigsResponse.class,
+                        any -> true)
+                .responses()
+                .get(0)
+                .errorCode());
+    }
+
+    /** Deletes records of the first partition. */
+    ErrorCode trim(String topic, long before) {
+        return ErrorCode.forCode(call(2, trimRequest(topic, before), DeleteRecordsResponse.class, any -> true)
+                .topics()
+                .get(0)
+                .partitions()
+                .get(0)
+                .errorCode());
+    }
+
+    static DeleteRecordsRequest trimRequest(String topic, long before) {
+        return new DeleteRecordsRequest()
+                .setTimeoutMs(2_000)
+                .setTopics(List.of(new DeleteRecordsRequest.DeleteRecordsTopic()
+                        .setName(topic)
+                        .setPartitions(List.of(new DeleteRecordsRequest.DeleteRecordsPartition().setOffset(before)))));
+    }
+
+    /** The log start offset of the first partition. */
+    long start(String topic) {
+        Partition replica = Objects.requireNonNull(
+                Objects.requireNonNull(node.run()).replica(topic(topic).id(), 0));
+        return replica.startOffset(replica.view().openLog());
+    }
+
+    /** Writes one batch, in which each value is also the key, and lets a second pass. */
+    void write(String topic, String... values) {
+        RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE);
+        Stream.of(values)
+                .map(each -> each.getBytes(StandardCharsets.UTF_8))
+                .forEach(each -> batch.add(clock().wallMillis(), each, each));
+        produce(topic, null, batch);
+        advance(1);
     }
 }

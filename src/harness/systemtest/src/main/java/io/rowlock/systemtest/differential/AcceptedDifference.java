@@ -15,9 +15,9 @@ public enum AcceptedDifference {
             "only supported APIs are advertised",
             d -> d.api().equals("ApiVersions") && d.path().equals("api_keys[]") && isAbsent(d.rowlock())),
     OWN_APIS(
-            "ApiVersions lists the API keys 1030, 1031, 1035 to 1038, 1040, 1041, 1043 and 1044",
+            "ApiVersions lists the API keys 1030, 1031, 1035 to 1038, 1040, 1041, 1043, 1044 and 1047",
             "these APIs serve the command line, and clients ignore keys that they do not know",
-            d -> d.api().equals("ApiVersions") && d.element().matches("103[015678]|104[0134]") && isAbsent(d.kafka())),
+            d -> d.api().equals("ApiVersions") && d.element().matches("103[015678]|104[01347]") && isAbsent(d.kafka())),
     FEATURES(
             "ApiVersions lists other features",
             "Rowlock has feature levels of its own, and no metadata.version or kraft.version",

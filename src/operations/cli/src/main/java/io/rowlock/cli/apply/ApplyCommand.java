@@ -167,6 +167,7 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
     private void validate(TopicPlan topics) {
         try {
             topics.validate();
+            topics.preview(terminal::note);
         } catch (CommandException e) {
             if (!onlyChecks || e.reason() != CommandException.Reason.DENIED) {
                 throw e;

@@ -1,6 +1,8 @@
 package io.rowlock.cli.apply;
 
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Configs;
 import io.rowlock.admin.TopicDefinitions;
 import io.rowlock.admin.Topics;
 import io.rowlock.cli.declaration.Declarations;
@@ -78,6 +80,19 @@ final class TopicPlan {
     /** Lets the cluster check the changes, without making them. */
     void validate() {
         send(new TopicRequests(session, true));
+    }
+
+    /** Says for each topic how many records its new settings delete. */
+    void preview(Consumer<String> notes) {
+        altered.forEach((topic, changes) -> {
+            if (changes.stream().anyMatch(SettingChange::mayLoseRecords)) {
+                Configs.ofTopic(session, topic.name())
+                        .preview(TopicRequests.resource(topic, changes).configs())
+                        .warning()
+                        .ifPresent(
+                                warning -> notes.accept(topic.location() + ": Topic " + topic.name() + ": " + warning));
+            }
+        });
     }
 
     void execute() {
@@ -174,10 +189,26 @@ final class TopicPlan {
         UUID id = partitions.get(0).topicId();
         if (id.equals(tombstone.id())) {
             deleted.add(tombstone);
+            if (isProtected(tombstone.name())) {
+                obstacles.add(tombstone.location() + ": The topic " + tombstone.name()
+                        + " is protected. Set deletion.protection=false first, in a separate change.");
+            }
             steps.add(new Step(ChangeAction.DELETE, ObjectKind.TOPIC, tombstone.name(), "with all records"));
         } else {
             notes.accept(tombstone.location() + ": The topic " + tombstone.name() + " stays, because its id is "
                     + TopicIds.format(id) + ", and the tombstone has " + TopicIds.format(tombstone.id()) + ".");
+        }
+    }
+
+    /** A user may have the right to delete a topic, but not to read its settings. The cluster then rejects the deletion itself. */
+    private boolean isProtected(String topic) {
+        try {
+            return Boolean.parseBoolean(Configs.ofTopic(session, topic).values().get(SettingChange.PROTECTION));
+        } catch (CommandException e) {
+            if (e.reason() != CommandException.Reason.DENIED) {
+                throw e;
+            }
+            return false;
         }
     }
 }

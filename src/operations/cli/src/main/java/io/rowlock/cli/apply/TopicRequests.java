@@ -71,7 +71,7 @@ record TopicRequests(AdminSession session, boolean validateOnly) {
         });
     }
 
-    private static AlterConfigsResource resource(Topic topic, List<SettingChange> changes) {
+    static AlterConfigsResource resource(Topic topic, List<SettingChange> changes) {
         return new AlterConfigsResource()
                 .setResourceType(TOPIC)
                 .setResourceName(topic.name())

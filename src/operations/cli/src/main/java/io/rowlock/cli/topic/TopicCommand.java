@@ -208,7 +208,9 @@ public final class TopicCommand extends ClientCommand {
                                 + partitions + "?");
             }
             if (!changes.isEmpty()) {
-                Configs.ofTopic(session, topic).alter(changes);
+                Configs settings = Configs.ofTopic(session, topic);
+                settings.preview(changes).warning().ifPresent(warning -> confirmation.warn(terminal, warning));
+                settings.alter(changes);
             }
             if (partitions != null) {
                 TopicChanges.addPartitions(session, topic, partitions, false);

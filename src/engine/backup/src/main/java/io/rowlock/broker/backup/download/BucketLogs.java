@@ -218,6 +218,20 @@ public final class BucketLogs implements RemoteLogs {
     }
 
     @Override
+    public long startOfLastBytes(Partition partition, long bytes) {
+        PartitionIndex index = index(partition);
+        long excess = Math.max(0, index.bytes() - bytes);
+        for (Extent extent : index.extents()) {
+            if (excess < extent.bytes()) {
+                double share = extent.isChunk() ? 0 : (double) excess / extent.bytes();
+                return extent.start() + Math.round(share * (extent.end() - extent.start()));
+            }
+            excess -= extent.bytes();
+        }
+        return index.end();
+    }
+
+    @Override
     public long compactableEnd(Partition partition) {
         if (!BackupState.in(node.image()).exists()
                 || partition.settings().remote().copyDisabled()) {

@@ -21,6 +21,8 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.ListConfigResourcesRequest;
 import io.rowlock.protocol.message.ListConfigResourcesResponse;
+import io.rowlock.protocol.message.PreviewConfigsRequest;
+import io.rowlock.protocol.message.PreviewConfigsResponse;
 
 /** Authorizes the config APIs. */
 public final class ConfigAuthorization {
@@ -73,6 +75,18 @@ public final class ConfigAuthorization {
     public static AuthorizationRule<ListConfigResourcesRequest, ListConfigResourcesResponse> listConfigResources() {
         return AuthorizationRule.cluster(
                 DESCRIBE_CONFIGS, (request, error) -> new ListConfigResourcesResponse().setErrorCode(error.code()));
+    }
+
+    /** Needs the right to make the change. */
+    public static AuthorizationRule<PreviewConfigsRequest, PreviewConfigsResponse> previewConfigs() {
+        return (context, request, reply, handler) -> {
+            ErrorCode error = check(context.access(), ALTER_CONFIGS, request.resourceType(), request.resourceName());
+            if (error == ErrorCode.NONE) {
+                handler.handle(context, request, reply);
+            } else {
+                reply.accept(new PreviewConfigsResponse().setErrorCode(error.code()));
+            }
+        };
     }
 
     private static ErrorCode check(Access access, AclOperation operation, byte type, String name) {

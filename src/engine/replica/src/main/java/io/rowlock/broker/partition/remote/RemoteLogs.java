@@ -69,6 +69,11 @@ public interface RemoteLogs {
         return -1;
     }
 
+    /** Estimates the offset from which the bucket has this many bytes of the partition. */
+    default long startOfLastBytes(Partition partition, long bytes) {
+        return 0;
+    }
+
     /** Compaction must stay below this offset, or the bucket could miss a tombstone. */
     default long compactableEnd(Partition partition) {
         return Long.MAX_VALUE;

@@ -2,6 +2,7 @@ package io.rowlock.http.api.resources;
 
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.Configs;
+import io.rowlock.admin.DeletionPreview;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationBuilder;
 import io.rowlock.http.api.request.OperationGroup;
@@ -71,6 +72,22 @@ public final class ConfigRoutes {
             @Schema("Null removes a value, so that the default applies.") @Input(required = true, nullValues = true)
             Map<String, @Nullable String> configs) {}
 
+    record ConfigPreview(
+            @Schema("An estimate of the records that the changes delete.")
+            long records,
+
+            @Schema("Those of them that only the bucket has.")
+            long bucketRecords,
+
+            @Schema("The other records for which compaction begins.")
+            long compactedRecords,
+
+            @Schema("False if some partition was not counted.")
+            boolean complete,
+
+            @Schema("The same in words. Null if the changes delete nothing now.") @Nullable
+            String warning) {}
+
     private ConfigRoutes() {}
 
     public static void register(Routes routes) {
@@ -95,13 +112,38 @@ public final class ConfigRoutes {
                 api.get("/groups/{group}/configs", "listGroupConfigs", "List the settings of a group"),
                 api.patch("/groups/{group}/configs", "alterGroupConfigs", "Change the settings of a group"),
                 call -> Configs.ofGroup(call.session(), call.name("group")));
+        servePreview(
+                api.post("/cluster/configs/preview", "previewClusterConfigs", "Preview a change of all nodes"),
+                call -> Configs.ofAllNodes(call.session()));
+        servePreview(
+                api.post("/nodes/{node}/configs/preview", "previewNodeConfigs", "Preview a change of a node")
+                        .parameters(NODE),
+                ConfigRoutes::ofNode);
+        servePreview(
+                api.post("/topics/{topic}/configs/preview", "previewTopicConfigs", "Preview a change of a topic"),
+                call -> Configs.ofTopic(call.session(), call.name("topic")));
+    }
+
+    private static void servePreview(OperationBuilder post, Function<Call, Configs> configs) {
+        post.accepts(ConfigChanges.class)
+                .returns(200, ConfigPreview.class, "The records that the changes would delete.", (call, body) -> {
+                    DeletionPreview found = configs.apply(call).preview(changes(body));
+                    return new ConfigPreview(
+                            found.records(),
+                            found.bucketRecords(),
+                            found.compactedRecords(),
+                            found.complete(),
+                            found.warning().orElse(null));
+                });
     }
 
     private static void serve(OperationBuilder get, OperationBuilder patch, Function<Call, Configs> configs) {
         get.parameters(Parameters.FILTERED)
                 .returnsPage(ConfigEntry.class, "by name", call -> list(call, configs.apply(call)));
         patch.accepts(ConfigChanges.class)
-                .returnsNothing("All changes are applied.", (call, body) -> alter(configs.apply(call), body));
+                .returnsNothing(
+                        "All changes are applied.",
+                        (call, body) -> configs.apply(call).alter(changes(body)));
     }
 
     private static Configs ofNode(Call call) {
@@ -129,11 +171,11 @@ public final class ConfigRoutes {
                         config.documentation()));
     }
 
-    private static void alter(Configs configs, ConfigChanges body) {
+    private static List<AlterableConfig> changes(ConfigChanges body) {
         List<AlterableConfig> changes = new ArrayList<>();
         body.configs()
                 .forEach((name, value) -> changes.add(
                         (value == null ? Configs.Operation.DELETE : Configs.Operation.SET).of(name, value)));
-        configs.alter(changes);
+        return changes;
     }
 }
