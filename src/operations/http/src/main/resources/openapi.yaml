@@ -376,6 +376,61 @@ paths:
       responses:
         '204': {description: All changes are applied.}
         default: {$ref: '#/components/responses/Problem'}
+  /cluster/configs/preview:
+    post:
+      operationId: previewClusterConfigs
+      tags: [Settings]
+      summary: Preview a change of all nodes
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConfigChanges'}
+      responses:
+        '200':
+          description: The records that the changes would delete.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConfigPreview'}
+        default: {$ref: '#/components/responses/Problem'}
+  /nodes/{node}/configs/preview:
+    parameters:
+    - {$ref: '#/components/parameters/node'}
+    post:
+      operationId: previewNodeConfigs
+      tags: [Settings]
+      summary: Preview a change of a node
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConfigChanges'}
+      responses:
+        '200':
+          description: The records that the changes would delete.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConfigPreview'}
+        default: {$ref: '#/components/responses/Problem'}
+  /topics/{topic}/configs/preview:
+    parameters:
+    - {$ref: '#/components/parameters/topic'}
+    post:
+      operationId: previewTopicConfigs
+      tags: [Settings]
+      summary: Preview a change of a topic
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConfigChanges'}
+      responses:
+        '200':
+          description: The records that the changes would delete.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConfigPreview'}
+        default: {$ref: '#/components/responses/Problem'}
   /groups:
     get:
       operationId: listGroups
@@ -1294,7 +1349,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, link-problems, link-delayed, backup-problem, bucket-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, link-problems, link-delayed, backup-problem, bucket-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:
@@ -1492,6 +1547,17 @@ components:
           type: array
           items: {$ref: '#/components/schemas/Config'}
         total: {type: integer}
+    ConfigPreview:
+      type: object
+      required: [records, bucketRecords, compactedRecords, complete, warning]
+      properties:
+        records: {description: An estimate of the records that the changes delete., type: integer}
+        bucketRecords: {description: Those of them that only the bucket has., type: integer}
+        compactedRecords: {description: The other records for which compaction begins., type: integer}
+        complete: {description: False if some partition was not counted., type: boolean}
+        warning:
+          description: The same in words. Null if the changes delete nothing now.
+          type: [string, 'null']
     CreatedProducer:
       type: object
       required: [producer, expiresAt]

@@ -131,7 +131,8 @@ class ArchitectureTest {
                     "io.rowlock.broker.backup..",
                     "io.rowlock.broker.balancer..",
                     "io.rowlock.broker.demotion..",
-                    "io.rowlock.broker.doctor..")
+                    "io.rowlock.broker.doctor..",
+                    "io.rowlock.broker.erasure..")
             .layer("coordination")
             .definedBy(
                     "io.rowlock.broker.replication..",

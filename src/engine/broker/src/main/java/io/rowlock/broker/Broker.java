@@ -21,6 +21,7 @@ import io.rowlock.broker.assembly.DemotionAssembly;
 import io.rowlock.broker.assembly.DoctorAssembly;
 import io.rowlock.broker.assembly.DynamicBrokerSettings;
 import io.rowlock.broker.assembly.ElectionTasks;
+import io.rowlock.broker.assembly.ErasureAssembly;
 import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.assembly.GatewayAssembly;
 import io.rowlock.broker.assembly.GroupAssembly;
@@ -100,6 +101,7 @@ public final class Broker {
     private final LinkAssembly links;
     private final RepairAssembly repairs;
     private final BackupAssembly backup;
+    private final ErasureAssembly erasure;
     private final BalancerAssembly balancer;
     private final DemotionAssembly demotions;
     private final GatewayAssembly gateway;
@@ -195,6 +197,7 @@ public final class Broker {
         this.links = new LinkAssembly(context, coordinators, autoCreation);
         backup.servePeers(context);
         this.repairs = new RepairAssembly(context, directory);
+        this.erasure = new ErasureAssembly(context, directory, backup);
         this.balancer = new BalancerAssembly(context);
         this.demotions = new DemotionAssembly(context, directory);
         this.gateway = new GatewayAssembly(context, security);
@@ -225,6 +228,7 @@ public final class Broker {
                 links,
                 repairs,
                 backup,
+                erasure,
                 balancer,
                 demotions,
                 gateway,
@@ -257,6 +261,7 @@ public final class Broker {
         partitionServices.start(metadata);
         repairs.start();
         backup.start(context);
+        erasure.start();
         offsetsTopic.start();
     }
 

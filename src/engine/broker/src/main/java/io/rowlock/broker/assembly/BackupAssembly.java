@@ -10,6 +10,7 @@ import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.backup.upload.Uploader;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.erasure.BucketProgress;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.remote.RemoteLogs;
@@ -53,6 +54,16 @@ public final class BackupAssembly implements FeatureAssembly {
         return parts == null ? RemoteLogs.NONE : parts.logs();
     }
 
+    BucketProgress progress() {
+        BackupCoordinator running = coordinator;
+        return parts == null
+                ? BucketProgress.NO_BUCKET
+                : new BucketProgress(
+                        parts.bucket().store().location(),
+                        parts.manifests().verified(),
+                        running == null ? 0 : running.collectedBelow());
+    }
+
     /** Call it before the peer listener is created. */
     public void servePeers(BrokerContext node) {
         node.peers()
@@ -78,7 +89,7 @@ public final class BackupAssembly implements FeatureAssembly {
             ManifestCache manifests = parts.manifests();
             node.metadata().addListener((previous, next, delta) -> manifests.refresh());
             parts.logs().start();
-            parts.uploader().start(node.partitions());
+            parts.uploader().start(node.partitions(), node.partitionServices().cleaner()::cleanedUntil);
             BackupCoordinator started = new BackupCoordinator(
                     parts.bucket(), manifests, new ClusterAccess(node.id(), node.access(), node.peers()));
             coordinator = started;

@@ -30,6 +30,7 @@ final class GroupBuffer {
 
     private static final int APPEND_BYTES = 31;
     private static final int RELEASE_BYTES = 9;
+    private static final byte[] PADDING = new byte[JournalFile.BLOCK_BYTES];
 
     private final ByteBuffer buffer;
     private final CRC32C crc = new CRC32C();
@@ -86,6 +87,8 @@ final class GroupBuffer {
     /** Completes the header, and returns the blocks to write. Call {@link #clear()} before the next entry. */
     ByteBuffer seal(long generation, long sequence, int overlap) {
         int length = buffer.position();
+        // The buffer still has records of earlier groups, which may be deleted and wiped by now.
+        buffer.put(length, PADDING, 0, JournalFile.roundUp(length) - length);
         buffer.putInt(LENGTH_INDEX, length)
                 .putLong(GENERATION_INDEX, generation)
                 .putLong(SEQUENCE_INDEX, (long) overlap << SEQUENCE_BITS | sequence);

@@ -335,6 +335,27 @@ public final class Journal {
         upkeep.requestCheckpoint(false);
     }
 
+    /** Marks all entries so far for {@link #continueWipe}. A checkpoint alone leaves their bytes in the files. */
+    public void beginWipe() {
+        synchronized (sealLock) {
+            ring.allFiles().forEach(JournalFile::requestWipe);
+        }
+    }
+
+    /** Returns whether the marked entries are overwritten, or else starts a checkpoint for some of them. Waits for running commits. */
+    public boolean continueWipe() {
+        if (ring.allFiles().stream().noneMatch(JournalFile::awaitsWipe)) {
+            // A closed journal has no files in its ring, but may have some on the disk.
+            return !upkeep.isStopped();
+        }
+        synchronized (sealLock) {
+            awaitInFlight();
+            ring.closeForWipe();
+        }
+        upkeep.requestCheckpoint(false);
+        return false;
+    }
+
     /** Whether so much is used that {@link #checkpointFullFiles()} is worth its syncs when the disk is idle. */
     public boolean isWorthAnIdleCheckpoint() {
         return ring.usedBytes() > Math.max(config.fileBytes(), config.bytes() / IDLE_CHECKPOINT_DIVISOR);

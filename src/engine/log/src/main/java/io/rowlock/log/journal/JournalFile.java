@@ -37,6 +37,11 @@ final class JournalFile implements Closeable {
     private long end;
     private long lastSequence;
 
+    /** The end of the groups of all generations since the last wipe. */
+    private volatile long usedEnd;
+
+    private volatile boolean awaitsWipe;
+
     JournalFile(Disk disk, Path path) throws IOException {
         this.disk = disk;
         this.path = path;
@@ -68,10 +73,30 @@ final class JournalFile implements Closeable {
         end = BLOCK_BYTES;
     }
 
+    void requestWipe() {
+        awaitsWipe = usedEnd > 0;
+    }
+
+    boolean awaitsWipe() {
+        return awaitsWipe;
+    }
+
+    /** Durably overwrites the old payloads. It follows a {@link #reset}, or a replay could take the zeros for damage. */
+    void wipe(ByteBuffer zeros) throws IOException {
+        for (long at = BLOCK_BYTES; at < usedEnd; at += zeros.capacity()) {
+            file.write(at, zeros.clear().limit((int) Math.min(zeros.capacity(), usedEnd - at)));
+        }
+        file.sync();
+        usedEnd = 0;
+        awaitsWipe = false;
+    }
+
     /** Assigns the next {@code bytes} to a group, and returns its position. */
     long reserve(int bytes, long sequence) {
         lastSequence = sequence;
         end += bytes;
+        long used = Math.max(usedEnd, end);
+        usedEnd = used;
         return end - bytes;
     }
 

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +81,25 @@ final class JournalRing {
             current.closeExtraHandles();
             full.add(current);
             current = null;
+        }
+    }
+
+    synchronized List<JournalFile> allFiles() {
+        return Stream.of(full.stream(), Stream.ofNullable(current), free.stream())
+                .flatMap(files -> files)
+                .toList();
+    }
+
+    /** Lets the next checkpoint cover files that await a wipe. Half of the free ones stay for appends. No write may be running. */
+    synchronized void closeForWipe() {
+        List<JournalFile> taken = free.stream()
+                .filter(JournalFile::awaitsWipe)
+                .limit(free.size() / 2)
+                .toList();
+        free.removeAll(taken);
+        full.addAll(taken);
+        if (taken.isEmpty() || (current != null && current.awaitsWipe())) {
+            closeCurrentIfSpare(true);
         }
     }
 

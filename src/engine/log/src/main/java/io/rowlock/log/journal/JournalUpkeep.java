@@ -48,8 +48,6 @@ final class JournalUpkeep {
     private boolean checkpointFailed;
     private boolean lastGroupWritten;
     private long checkpoints;
-
-    /** Confined to the step that creates a file. */
     private @Nullable ByteBuffer zeros;
 
     JournalUpkeep(
@@ -97,6 +95,10 @@ final class JournalUpkeep {
 
     synchronized long checkpoints() {
         return checkpoints;
+    }
+
+    boolean isStopped() {
+        return stopped;
     }
 
     /** Waits for the running steps, and starts no others. */
@@ -153,13 +155,11 @@ final class JournalUpkeep {
     }
 
     private JournalFile create(Path path) throws IOException {
-        ByteBuffer source = zeros == null ? JournalFile.allocate(Math.min(ZEROS_BYTES, config.fileBytes())) : zeros;
-        zeros = source;
         directory.prepare();
         disk.deleteIfExists(path);
         JournalFile file = new JournalFile(disk, path);
         try {
-            file.preallocate(config.fileBytes(), source);
+            file.preallocate(config.fileBytes(), zeros());
             file.reset(newGeneration());
             disk.syncDirectory(directory.path());
             return file;
@@ -168,6 +168,13 @@ final class JournalUpkeep {
             disk.deleteIfExists(path);
             throw e;
         }
+    }
+
+    private synchronized ByteBuffer zeros() {
+        if (zeros == null) {
+            zeros = JournalFile.allocate(Math.min(ZEROS_BYTES, config.fileBytes()));
+        }
+        return zeros.duplicate();
     }
 
     private long newGeneration() {
@@ -210,8 +217,11 @@ final class JournalUpkeep {
             try {
                 long through = 0;
                 for (JournalFile file : files) {
-                    through = file.lastSequence();
+                    through = Math.max(through, file.lastSequence());
                     file.reset(newGeneration());
+                    if (file.awaitsWipe()) {
+                        file.wipe(zeros());
+                    }
                     ring.addFree(file);
                 }
                 for (JournaledSegment segment : ring.removeThrough(last ? Long.MAX_VALUE : through)) {

@@ -39,6 +39,7 @@ public enum AlertKind {
             Severity.CRITICAL,
             "Restore the segment from a copy, or drop the records. See docs/manage/damaged-records.md."),
     SCRUB_OVERDUE(Severity.WARNING, "Raise log.scrub.bytes.per.second. See docs/manage/damaged-records.md."),
+    DELETION_DELAYED(Severity.WARNING, "Fix what it waits for. See docs/manage/delete-personal-data.md."),
     DEAD_LETTERS_FAILING(
             Severity.WARNING, "Fix the cause, and the group continues. See docs/develop/queue-delivery.md."),
     DATABASE_LOGIN_FAILING(

@@ -293,6 +293,7 @@ public final class BrokerConfigs {
                 || BalancerConfigs.contains(name)
                 || DemotionSettings.contains(name)
                 || ScrubConfigs.contains(name)
+                || ErasureConfigs.contains(name)
                 || OffsetsTopicConfigs.contains(name);
     }
 
@@ -307,6 +308,7 @@ public final class BrokerConfigs {
         all.addAll(OffsetsTopicConfigs.ALL);
         all.addAll(ReassignmentConfigs.ALL);
         all.addAll(ScrubConfigs.ALL);
+        all.add(ErasureConfigs.INTERVAL_MS);
         all.addAll(ReplicationConfigs.ALL);
         all.addAll(SaslConfigs.ALL);
         all.addAll(TelemetrySettings.ALL);

@@ -123,6 +123,10 @@ public final class BrokerSettings {
         return layers.longOf(ScrubConfigs.BYTES_PER_SECOND);
     }
 
+    public long erasureIntervalMillis() {
+        return layers.longOf(ErasureConfigs.INTERVAL_MS);
+    }
+
     public boolean autoCreateTopicsEnable() {
         return layers.booleanOf(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE);
     }

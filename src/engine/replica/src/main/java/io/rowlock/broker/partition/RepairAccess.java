@@ -78,8 +78,11 @@ public final class RepairAccess {
 
     /** Runs {@code work} in the place of a compaction. It must end soon after {@link CompactionState#isStopping} turns true. */
     public <T> CompletionStage<T> withSegments(Function<CompactionInput, CompletionStage<T>> work) {
-        Executor afterCompaction = task -> partition.maintenance().runExclusively(() -> onOwner(task));
-        return Stages.supply(afterCompaction, () -> {
+        return withSegments(task -> partition.maintenance().runExclusively(() -> onOwner(task)), work);
+    }
+
+    private <T> CompletionStage<T> withSegments(Executor owner, Function<CompactionInput, CompletionStage<T>> work) {
+        return Stages.supply(owner, () -> {
                     CompactionInput input = partition.maintenance().beginCompaction();
                     if (input == null) {
                         throw new IOException("the log is busy or closed");
@@ -89,6 +92,11 @@ public final class RepairAccess {
                 .thenCompose(input -> Stages.call(() -> work.apply(input))
                         .whenComplete((result, failure) ->
                                 partition.owner().execute(partition, partition.compaction()::end)));
+    }
+
+    /** Like {@link #withSegments(Function)}, but fails instead of interrupting a compaction or a repair. */
+    public <T> CompletionStage<T> withIdleSegments(Function<CompactionInput, CompletionStage<T>> work) {
+        return withSegments(this::onOwner, work);
     }
 
     /** Applies or discards the replacement. Call it inside {@link #withSegments}. */

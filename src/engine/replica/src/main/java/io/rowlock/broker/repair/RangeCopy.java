@@ -6,6 +6,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.fetch.FetchedBatches;
 import io.rowlock.log.LogView;
 import io.rowlock.log.compaction.SegmentRewriter;
+import io.rowlock.log.compaction.TrimmedRecords;
 import io.rowlock.log.damage.DamagedRange;
 import io.rowlock.log.damage.VerifiedBatches;
 import io.rowlock.ports.async.OutageLogger;
@@ -130,7 +131,11 @@ final class RangeCopy {
 
     private void append(CopySource from, List<RecordBatch> batches) throws IOException {
         for (RecordBatch batch : batches) {
-            long completeFrom = batch.count() > batch.lastOffsetDelta() ? batch.baseOffset() : batch.nextOffset();
+            // The source may have erased the batch's records below the log start offset.
+            long first = Math.max(batch.baseOffset(), view.logStartOffset());
+            boolean complete = batch.count() > batch.lastOffsetDelta()
+                    || TrimmedRecords.removeFrom(batch, first).count() == batch.nextOffset() - first;
+            long completeFrom = complete ? batch.baseOffset() : batch.nextOffset();
             missing = missing.with(new OffsetSpan(offset, Math.min(completeFrom, until) - 1));
             if (batch.baseOffset() < until) {
                 matchesRemains =

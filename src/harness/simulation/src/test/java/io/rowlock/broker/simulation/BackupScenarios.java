@@ -184,13 +184,17 @@ public abstract class BackupScenarios {
                 .build());
     }
 
-    public ProduceResponse.PartitionProduceResponse send(ByteBuf batch) {
-        ProduceRequest request = new ProduceRequest()
+    final ProduceRequest produceRequest(ByteBuf batch) {
+        return new ProduceRequest()
                 .setAcks((short) -1)
                 .setTimeoutMs(2_000)
                 .setTopicData(List.of(new TopicProduceData()
                         .setName(cluster.topic.name())
                         .setPartitionData(List.of(new PartitionProduceData().setRecords(new BufferRecords(batch))))));
+    }
+
+    public ProduceResponse.PartitionProduceResponse send(ByteBuf batch) {
+        ProduceRequest request = produceRequest(batch);
         CompletableFuture<ApiMessage> response = new CompletableFuture<>();
         new SimClient(world, "client", 3, cluster.topic)
                 .ask(cluster.topicInfo().partitions().get(0).leader(), ApiKey.PRODUCE, 9, request, response::complete);

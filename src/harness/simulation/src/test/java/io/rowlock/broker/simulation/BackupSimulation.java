@@ -25,6 +25,8 @@ public final class BackupSimulation extends SeededSimulation {
     static final Map<String, String> SETTINGS = Map.of(
             "replica.lag.time.max.ms",
             "4000",
+            "log.erasure.interval.ms",
+            "0",
             "log.initial.task.delay.ms",
             "0",
             "log.retention.check.interval.ms",

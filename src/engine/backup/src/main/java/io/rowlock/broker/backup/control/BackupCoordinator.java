@@ -86,6 +86,11 @@ public final class BackupCoordinator {
         checks.stop();
     }
 
+    /** See {@link ObjectCollector#collectedBelow}. */
+    public long collectedBelow() {
+        return collector.collectedBelow();
+    }
+
     private CompletionStage<Void> check() {
         return Stages.call(() -> isDue(node.image()) ? publishNext() : CompletableFuture.<Void>completedFuture(null))
                 .exceptionallyCompose(

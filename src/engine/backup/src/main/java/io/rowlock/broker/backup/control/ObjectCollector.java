@@ -40,11 +40,17 @@ final class ObjectCollector {
     private final OutageLogger outage;
     private final AtomicBoolean running = new AtomicBoolean();
     private volatile long dueAtNanos;
+    private volatile long collectedBelow;
 
     ObjectCollector(BucketContext node) {
         this.node = node;
         this.outage = new OutageLogger(node.clock(), LOG, "Deleting expired objects from the bucket");
         this.dueAtNanos = node.clock().monotonicNanos();
+    }
+
+    /** A complete sweep has deleted all objects of earlier generations that its oldest manifest did not list. */
+    long collectedBelow() {
+        return collectedBelow;
     }
 
     void report(AlertSink alerts) {
@@ -74,6 +80,7 @@ final class ObjectCollector {
         private final ObjectKeys keys;
         private final List<String> doomed = new ArrayList<>();
         private long deleted;
+        private boolean incomplete;
 
         Sweep(Bucket bucket) {
             this.bucket = bucket;
@@ -105,6 +112,9 @@ final class ObjectCollector {
             sweepSections(kept);
             sweepPartitions(kept);
             flush();
+            if (!incomplete) {
+                collectedBelow = Math.subtractExact(kept.id().number(), ObjectId.GENERATIONS_MAX);
+            }
             return deleted;
         }
 
@@ -129,7 +139,7 @@ final class ObjectCollector {
             bucket.forEachKey(keys.partitions(), "", key -> {
                 ObjectKeys.ExtentKey parsed = ObjectKeys.parseExtent(key);
                 if (parsed != null && parsed.generation() <= kept.id().number()) {
-                    counts.merge(parsed.partition(), 1L, Long::sum);
+                    counts.merge(parsed.partition(), weight(key, parsed, kept), Long::sum);
                 }
             });
             for (Map.Entry<PartitionId, Long> each : counts.entrySet()) {
@@ -138,6 +148,16 @@ final class ObjectCollector {
                     sweep(each.getKey(), index, kept);
                 }
             }
+        }
+
+        /** A lost object would hide an unlisted one in the count. So one that is plainly unlisted outweighs the whole index. */
+        private long weight(String key, ObjectKeys.ExtentKey parsed, Manifest kept) {
+            PartitionIndex index = kept.listing(parsed.partition()).index();
+            boolean mayBeListed = index.extents().stream()
+                    .filter(each -> each.start() <= parsed.start() && parsed.start() < each.end())
+                    .anyMatch(each -> !each.isChunk()
+                            || keys.extent(parsed.partition(), each).equals(key));
+            return mayBeListed ? 1 : 1 + index.objects();
         }
 
         private void sweep(PartitionId partition, PartitionIndex index, Manifest kept) throws IOException {
@@ -152,6 +172,7 @@ final class ObjectCollector {
                     }
                 });
             } catch (DamagedObjectException e) {
+                incomplete = true;
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "Cannot delete the expired objects of one partition: {0}",

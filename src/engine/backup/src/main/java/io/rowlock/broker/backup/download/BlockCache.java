@@ -107,6 +107,14 @@ final class BlockCache {
         drop(used -> environment.clock().monotonicNanos() - used > IDLE_NANOS_MAX);
     }
 
+    /** Returns the files that it had. Blocks on the disk. */
+    List<Path> dropAll() throws IOException {
+        prepare();
+        List<String> names = environment.disk().list(directory);
+        drop(used -> true);
+        return names.stream().map(directory::resolve).toList();
+    }
+
     /** Removes the least recently used block while the test holds for its time. */
     private void drop(Predicate<Long> test) {
         while (true) {

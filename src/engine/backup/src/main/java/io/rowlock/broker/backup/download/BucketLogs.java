@@ -27,6 +27,7 @@ import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,7 @@ public final class BucketLogs implements RemoteLogs {
     private final BucketContext node;
     private final ManifestCache manifests;
     private final RunningUploads uploads;
+    private final BlockCache cache;
     private final EvictedReads reads;
     private final Map<Partition, LeaderCatchUp> catchUps = new ConcurrentHashMap<>();
 
@@ -57,9 +59,9 @@ public final class BucketLogs implements RemoteLogs {
         this.node = node;
         this.manifests = manifests;
         this.uploads = uploads;
-        this.reads = new EvictedReads(
-                node,
-                new BlockCache(environment, dataDirectory, node.config().sizes().cache()));
+        this.cache =
+                new BlockCache(environment, dataDirectory, node.config().sizes().cache());
+        this.reads = new EvictedReads(node, cache);
     }
 
     public void start() {
@@ -229,6 +231,16 @@ public final class BucketLogs implements RemoteLogs {
             excess -= extent.bytes();
         }
         return index.end();
+    }
+
+    @Override
+    public boolean erase(Partition partition, long start, long end, long generation) {
+        return uploads.erase(partition, start, end, generation);
+    }
+
+    @Override
+    public @Nullable List<Path> dropCache() throws IOException {
+        return manifests.current() == null ? null : cache.dropAll();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.rowlock.broker.backup.state;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.Partition;
 
 /** What the uploads of this node need from its logs. Thread-safe. */
 public interface RunningUploads {
@@ -10,4 +11,7 @@ public interface RunningUploads {
 
     /** Whether the bucket has lost objects that the log may replace, during which it must evict nothing. */
     boolean isRepairing(PartitionId id);
+
+    /** See {@link io.rowlock.broker.partition.remote.RemoteLogs#erase}. */
+    boolean erase(Partition partition, long start, long end, long generation);
 }

@@ -8,6 +8,7 @@ import io.rowlock.broker.backup.format.ExtentTree;
 import io.rowlock.broker.backup.format.KeyRange;
 import io.rowlock.broker.backup.format.PageRebuild;
 import io.rowlock.broker.backup.format.PartitionIndex;
+import io.rowlock.broker.backup.format.TrimmedChunk;
 import io.rowlock.broker.backup.spi.BackupConfig;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.LogComparison;
@@ -35,6 +36,9 @@ final class IndexUpdate {
     /** Bounds the footer if segments are small, because a block has batches of one segment. */
     private static final int BLOCKS_MAX = 1_024;
 
+    /** What a {@link ChunkErasure} needs from this step. */
+    record Erasures(boolean firstChunk, boolean wholeLog, boolean holdsBackTiering) {}
+
     private final BucketContext node;
     private final Partition partition;
     private final PartitionView view;
@@ -43,12 +47,26 @@ final class IndexUpdate {
     private final ExtentTree tree;
     private final long generation;
     private final byte[] producers;
+    private final RemoteConfig config;
+
+    final Erasures erasures;
+    boolean trimmedFirstChunk;
+    boolean completedRewrite;
 
     /** Describes the records that this step has given up. */
     final List<String> losses = new ArrayList<>();
 
     /** @param view a leader's */
-    IndexUpdate(BucketContext node, Partition partition, PartitionView view, long generation, byte[] producers) {
+    IndexUpdate(
+            BucketContext node,
+            Partition partition,
+            PartitionView view,
+            long generation,
+            byte[] producers,
+            RemoteConfig config,
+            Erasures erasures) {
+        this.config = config;
+        this.erasures = erasures;
         this.producers = producers;
         this.node = node;
         this.partition = partition;
@@ -66,8 +84,10 @@ final class IndexUpdate {
      *     leader would evict by that manifest, and an untiered index would take those records for deleted
      */
     PartitionIndex trim(PartitionIndex before, boolean evictable) throws IOException {
-        RemoteConfig config = partition.settings().remote();
         PartitionIndex index = truncate(before);
+        if (erasures.holdsBackTiering()) {
+            return tree.dropBefore(index, log.startOffset());
+        }
         if (!config.tiered()
                 && (!index.tiered()
                         || BackupState.dropsEvictedRecords(node.image().topic(id.topicId())))) {
@@ -157,13 +177,25 @@ final class IndexUpdate {
     }
 
     boolean isCompacted(PartitionIndex index) {
-        return partition.settings().compaction() != null && !index.tiered();
+        return (partition.settings().compaction() != null || erasures.holdsBackTiering()) && !index.tiered();
     }
 
     private PartitionIndex upload(ChunkWriter chunk, PartitionIndex index) throws IOException {
         return chunk.blockCount() == 0
                 ? index
                 : tree.fold(chunk.upload(node.bucket(), id, generation, node.nonce()), generation, node::nonce);
+    }
+
+    /** Replaces the first chunk if it has records below the log start. It reads the bucket, because the others may be evicted. */
+    PartitionIndex trimFirstChunk(PartitionIndex index) throws IOException {
+        trimmedFirstChunk = true;
+        Extent trimmed = index.extents().isEmpty()
+                ? null
+                : TrimmedChunk.write(
+                        node.bucket(), id, index.extents().get(0), index.start(), generation, node.nonce());
+        return trimmed == null
+                ? index
+                : tree.replace(index, Map.of(index.extents().get(0), List.of(trimmed)));
     }
 
     /** Writes the lost pages again whose extents exist, and returns the objects that are still missing. */
@@ -265,7 +297,8 @@ final class IndexUpdate {
     boolean shouldRewrite(PartitionIndex index) {
         long local = log.sizeInBytes();
         return isCompacted(index)
-                && (index.bytes() > 2 * local
+                && (erasures.wholeLog()
+                        || index.bytes() > 2 * local
                         || index.objects()
                                 > 64 + 16 * local / node.config().sizes().chunk());
     }

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,7 @@ final class PartitionUpload {
     private final ManifestCache manifests;
     private final Partition partition;
     private final int leaderEpoch;
+    private final ToLongFunction<Partition> cleanedUntil;
 
     // Guarded by this object's lock.
     private ManifestId manifest = ManifestId.NONE;
@@ -74,10 +76,17 @@ final class PartitionUpload {
     private long evictsFromManifest;
     private final Set<String> losses = new LinkedHashSet<>();
     private List<String> offeredLosses = List.of();
+    private final ChunkErasure erasure = new ChunkErasure();
     private boolean running;
     private @Nullable String problem;
 
-    PartitionUpload(BucketContext node, ManifestCache manifests, Partition partition, int leaderEpoch) {
+    PartitionUpload(
+            BucketContext node,
+            ManifestCache manifests,
+            Partition partition,
+            int leaderEpoch,
+            ToLongFunction<Partition> cleanedUntil) {
+        this.cleanedUntil = cleanedUntil;
         this.node = node;
         this.manifests = manifests;
         this.partition = partition;
@@ -95,6 +104,47 @@ final class PartitionUpload {
     /** A rewrite that read a value before a compaction, and the rest of the log after its tombstone had expired, would keep it. */
     synchronized boolean isRewriting() {
         return oldestOfRewrite != NO_GENERATION;
+    }
+
+    synchronized boolean isRewritingOrAdmitted() {
+        return isRewriting() || erasure.admitted;
+    }
+
+    /** Lets the partition begin the rewrite that it waits for, if there is one. */
+    synchronized boolean admitRewrite() {
+        return !isRewritingOrAdmitted()
+                && problem == null
+                && !partition.settings().remote().copyDisabled()
+                && erasure.admit(progress.index(), partition.settings().compaction() != null, manifest.number() + 1);
+    }
+
+    /** See {@link io.rowlock.broker.partition.remote.RemoteLogs#erase}. */
+    synchronized boolean erase(long start, long end, long generation) {
+        Manifest published = manifests.current();
+        if (published == null) {
+            return false;
+        }
+        follow(published);
+        if (partition.settings().remote().copyDisabled() && listed.lastChunk() == null) {
+            return progress.index().lastChunk() == null;
+        }
+        erasure.requireGeneration(generation);
+        erasure.trimDue = !erasure.isTrimmed(progress.index(), start);
+        return !erasure.trimDue
+                && erasure.isTrimmed(listed, start)
+                && (start == 0 || !isRewriting())
+                && listed.end() >= end
+                && erasure.isPublished(generation);
+    }
+
+    synchronized void reportSlowRewrite(AlertSink alerts) {
+        if (erasure.expired && erasure.needsRewrite()) {
+            alerts.report(
+                    AlertKind.DELETION_DELAYED,
+                    partition.key().topic(),
+                    "The upload of the compacted partition " + partition + " takes more than "
+                            + ObjectId.GENERATIONS_MAX + " intervals. Raise rowlock.object-storage.backup-interval.");
+        }
     }
 
     /** Whether the local records are needed for objects that the bucket has lost. */
@@ -128,18 +178,21 @@ final class PartitionUpload {
         evictable = listing.evictableEnd() > 0;
         if (now.equals(offered)) {
             offeredLosses.forEach(losses::remove);
+            erasure.onOfferPublished();
         }
         long oldest = now.equals(offered) ? oldestSinceOffer : oldestUnlisted;
         long oldestAllowed = published.id().number() + 1 - ObjectId.GENERATIONS_MAX;
         if ((!now.equals(offered) && !now.equals(listed)) || oldest < oldestAllowed || ignoresEvictions(progress)) {
             progress = UploadProgress.of(now, false);
             losses.clear();
+            erasure.onRewritten(0);
             checkDue = damaged;
             offered = now;
             oldest = NO_GENERATION;
             oldestSinceOffer = NO_GENERATION;
             oldestOfRewrite = NO_GENERATION;
         } else if (oldestOfRewrite < oldestAllowed) {
+            erasure.expired = true;
             progress = progress.withRewrite(null);
             oldestOfRewrite = NO_GENERATION;
         }
@@ -176,6 +229,7 @@ final class PartitionUpload {
         }
         startIfDue();
         offered = progress.index();
+        erasure.onOffered();
         offeredLosses = List.copyOf(losses);
         oldestSinceOffer = NO_GENERATION;
         return new UploadedPartition()
@@ -251,6 +305,8 @@ final class PartitionUpload {
         follow(published);
         if (trimDue
                 || checkDue
+                || erasure.trimDue
+                || erasure.admitted
                 || progress.isOutdated()
                 || progress.rewrite() != null
                 || needsRepair(progress, view)
@@ -284,7 +340,16 @@ final class PartitionUpload {
         long forFlush;
         boolean mayEvict;
         boolean checks;
+        IndexUpdate.Erasures erasures;
+        RemoteConfig config = partition.settings().remote();
+        long compactedEnd = config.tiered() && !config.copyDisabled() ? cleanedUntil.applyAsLong(partition) : 0;
         synchronized (this) {
+            PartitionIndex index = progress.index();
+            erasure.prepareTiering(
+                    !index.tiered() && index.lastChunk() != null && compactedEnd > index.start(),
+                    manifest.number() + 1);
+            erasures = new IndexUpdate.Erasures(erasure.trimDue, erasure.admitted, erasure.holdsBackTiering());
+            erasure.trimDue = false;
             mayEvict = evictable;
             checks = checkDue;
             before = progress;
@@ -295,7 +360,7 @@ final class PartitionUpload {
         if (view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
             return false;
         }
-        IndexUpdate update = new IndexUpdate(node, partition, view, generation, producers);
+        IndexUpdate update = new IndexUpdate(node, partition, view, generation, producers, config, erasures);
         boolean agrees = new LogComparison(before.index(), view.leaderLog()).logExtendsBucket();
         if (checks && agrees) {
             return check(update, before);
@@ -306,8 +371,15 @@ final class PartitionUpload {
                 ? repair(update, before, view, generation)
                 : advance(update, before.with(update.trim(before.index(), mayEvict)), view, generation);
         synchronized (this) {
+            long rewriteBegan = Math.min(generation, oldestOfRewrite);
             boolean accepted = accept(before, next, generation);
             if (accepted) {
+                if (update.trimmedFirstChunk) {
+                    erasure.onTrimmed(next.index());
+                }
+                if (update.completedRewrite) {
+                    erasure.onRewritten(rewriteBegan);
+                }
                 losses.addAll(update.losses);
                 update.losses.forEach(loss -> LOG.log(System.Logger.Level.WARNING, loss));
                 trimDue &= repairs || forFlush != flush;
@@ -341,8 +413,14 @@ final class PartitionUpload {
 
     private UploadProgress advance(IndexUpdate update, UploadProgress trimmed, PartitionView view, long generation)
             throws IOException {
+        if (update.erasures.firstChunk()) {
+            return trimmed.with(update.trimFirstChunk(trimmed.index()));
+        }
         if (needsChunk(trimmed.index(), view)) {
             return update.extend(trimmed);
+        }
+        synchronized (this) {
+            erasure.admitted &= !update.erasures.wholeLog();
         }
         return trimmed.rewrite() != null || update.shouldRewrite(trimmed.index())
                 ? rewrite(update, trimmed, generation)
@@ -358,9 +436,8 @@ final class PartitionUpload {
         }
         PartitionIndex rewrite = update.rewrite(before.rewrite());
         // It replaces all chunks at once. Replacing some could drop a tombstone, and keep the value before it.
-        return rewrite.end() >= Math.max(before.index().end(), before.outdatedUntil())
-                ? UploadProgress.of(rewrite, true)
-                : before.withRewrite(rewrite);
+        update.completedRewrite = rewrite.end() >= Math.max(before.index().end(), before.outdatedUntil());
+        return update.completedRewrite ? UploadProgress.of(rewrite, true) : before.withRewrite(rewrite);
     }
 
     @SuppressWarnings("ReferenceEquality") // A manifest may have replaced the progress with an equal one.
@@ -386,6 +463,7 @@ final class PartitionUpload {
     private synchronized CompletionStage<Boolean> onFailure(Throwable failure) {
         LOG.log(System.Logger.Level.DEBUG, "Cannot upload partition " + partition, failure);
         problem = OutageLogger.reason(failure);
+        erasure.admitted = false;
         progress = progress.withRewrite(null);
         oldestOfRewrite = NO_GENERATION;
         return node.pause(node.within(RETRY_DELAY)).thenApply(over -> true);

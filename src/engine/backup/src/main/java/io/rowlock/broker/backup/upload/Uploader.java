@@ -7,6 +7,7 @@ import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.backup.state.RunningUploads;
 import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.protocol.message.BackupPartitionsRequest;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 
 /** Runs the uploads of the partitions that this node leads. An idle partition causes no request. Thread-safe. */
 public final class Uploader implements RunningUploads {
@@ -27,18 +29,32 @@ public final class Uploader implements RunningUploads {
     /** How often it looks for partitions that have a full chunk. */
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** Rewrites that share the upload threads with many others would all outlast their generations. */
+    private static final int ERASURE_REWRITES_MAX = 3;
+
     private final BucketContext node;
     private final ManifestCache manifests;
     private final Map<PartitionId, PartitionUpload> uploads = new ConcurrentHashMap<>();
+    private volatile ToLongFunction<Partition> cleanedUntil = any -> 0;
 
     public Uploader(BucketContext node, ManifestCache manifests) {
         this.node = node;
         this.manifests = manifests;
     }
 
-    public void start(ReplicaManager partitions) {
+    /** @param compactedEnds returns the offset up to which a log is compacted */
+    public void start(ReplicaManager partitions, ToLongFunction<Partition> compactedEnds) {
+        cleanedUntil = compactedEnds;
         node.pause(node.within(INTERVAL)).thenRun(() -> {
-            start(partitions);
+            start(partitions, compactedEnds);
+            long rewrites = uploads.values().stream()
+                    .filter(PartitionUpload::isRewritingOrAdmitted)
+                    .count();
+            for (PartitionUpload upload : uploads.values()) {
+                if (rewrites < ERASURE_REWRITES_MAX && upload.admitRewrite()) {
+                    rewrites++;
+                }
+            }
             forEachLed(partitions, (upload, view) -> upload.startIfDue());
         });
     }
@@ -54,7 +70,8 @@ public final class Uploader implements RunningUploads {
                                 partition.key().id(),
                                 (id, known) -> known != null && known.isFor(partition, view.leaderEpoch())
                                         ? known
-                                        : new PartitionUpload(node, manifests, partition, view.leaderEpoch())),
+                                        : new PartitionUpload(
+                                                node, manifests, partition, view.leaderEpoch(), cleanedUntil)),
                         view);
             }
         });
@@ -93,7 +110,16 @@ public final class Uploader implements RunningUploads {
         return upload != null && upload.isRepairing();
     }
 
+    @Override
+    public boolean erase(Partition partition, long start, long end, long generation) {
+        PartitionUpload upload = uploads.get(partition.key().id());
+        return upload != null
+                && upload.isFor(partition, partition.view().leaderEpoch())
+                && upload.erase(start, end, generation);
+    }
+
     public void report(AlertSink alerts) {
+        uploads.values().forEach(upload -> upload.reportSlowRewrite(alerts));
         uploads.values().forEach(upload -> upload.reportDroppedRecords(alerts));
     }
 }

@@ -151,6 +151,31 @@ public enum StateKind {
                     FAILOVER,
                     FAILBACK),
             reset("The new topic has those of its creation.", RECREATED_TOPIC)),
+    DELETION_PROTECTION(
+            "deletion protection",
+            Map.of(),
+            kept(LOST_DISK, RESTORE, ADDED_PARTITIONS),
+            kept("It can be set once all nodes support it.", UPGRADE),
+            kept("As for topic settings.", LOST_COMMITS, REBUILD),
+            kept("A link turns it on in the copy, and never off.", PROMOTION, FAILOVER, FAILBACK),
+            rejected("Set `deletion.protection=false` first.", RECREATED_TOPIC),
+            kept("The retention that the topic had inherited stays among its own settings.", OFF_AND_ON)),
+    FINAL_DELETIONS(
+            "final deletions",
+            Map.of("deletion", NOT_UPLOADED),
+            kept(ADDED_PARTITIONS),
+            kept("The erasure begins once all nodes support it, and covers earlier deletions.", UPGRADE),
+            kept("Deletions after the time in `v_deletion` may be undone. Erase the old disks.", LOST_DISK),
+            kept("`v_deletion` may show earlier times until the next erasure.", LOST_COMMITS, REBUILD),
+            reset(
+                    "Deletions after the backup are undone, and the original's objects stay. `v_deletion` starts without times.",
+                    RESTORE),
+            kept("Each cluster erases its own copy, and has its own `v_deletion`.", PROMOTION, FAILBACK),
+            reset("Deletions within the lag are undone, and the command prints its offsets.", FAILOVER),
+            kept("The row for deleted topics covers the old one.", RECREATED_TOPIC),
+            kept(
+                    "A time stands still while the erasure or compaction is off. Another bucket starts without times.",
+                    OFF_AND_ON)),
     ACLS(
             "ACLs",
             Map.of("acl", RIGHTS, "restored-rights", NOT_RESTORED),

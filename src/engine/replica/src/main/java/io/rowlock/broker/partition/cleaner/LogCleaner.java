@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -66,6 +67,9 @@ public final class LogCleaner implements CompactionJob.Cleaner {
 
     /** The busy partitions whose compaction has advanced the cleaner checkpoint. */
     private final Set<PartitionKey> advanced = ConcurrentHashMap.newKeySet();
+
+    /** The offsets up to which logs are compacted whatever their dirty ratio. */
+    private final Map<PartitionKey, Long> required = new ConcurrentHashMap<>();
 
     private final CleanerBackoff failureBackoff;
     /** The number of workers. Each runs one compaction at a time, and sleeps when no log is due. */
@@ -219,7 +223,8 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         try {
             CleanableRange range =
                     log.cleanable(logs.cleanedUntil(partition.key()), stableEnd(partition), clock.wallMillis(), config);
-            return range.isDue(config) ? new Candidate(partition, range) : null;
+            boolean isRequired = range.dirtyBytes() > 0 && range.from() < required.getOrDefault(partition.key(), 0L);
+            return isRequired || range.isDue(config) ? new Candidate(partition, range) : null;
         } catch (CompactionAbortedException e) {
             return null;
         } catch (IOException | RuntimeException | Error e) {
@@ -281,6 +286,11 @@ public final class LogCleaner implements CompactionJob.Cleaner {
     public void failed(Partition partition, Throwable cause) {
         failures.increment();
         failureBackoff.failed(partition.key(), cause);
+        reportDamage(partition, cause);
+    }
+
+    /** Starts a repair if the failure of a scan shows damage. */
+    public static void reportDamage(Partition partition, Throwable cause) {
         if (cause instanceof CorruptLogException corrupt) {
             reportDamage(partition, corrupt.file(), cause);
         } else if (cause instanceof DamagedRecordsException unreadable) {
@@ -297,6 +307,17 @@ public final class LogCleaner implements CompactionJob.Cleaner {
                     .damage()
                     .report(view, view.segmentIndexOf(base), new LogDamage.Finding(OutageLogger.reason(cause), false));
         }
+    }
+
+    /** The offset up to which the partition's log is compacted. Blocks. */
+    public long cleanedUntil(Partition partition) {
+        return logs.cleanedUntil(partition.key());
+    }
+
+    /** Makes the closed segments below these offsets due, in place of those of the last call. */
+    public void require(Map<PartitionKey, Long> offsets) {
+        required.putAll(offsets);
+        required.keySet().retainAll(offsets.keySet());
     }
 
     /** Whether compaction may have removed records from the partition's log. Blocks. */

@@ -6,6 +6,8 @@ import io.rowlock.log.TimestampOffset;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.epoch.LeaderEpochs;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -72,6 +74,22 @@ public interface RemoteLogs {
     /** Estimates the offset from which the bucket has this many bytes of the partition. */
     default long startOfLastBytes(Partition partition, long bytes) {
         return 0;
+    }
+
+    /**
+     * Returns whether the published manifest is free of a partition's deleted records, or else makes its leader replace those chunks.
+     *
+     * @param start no chunk may have a record below it
+     * @param end the index must reach it
+     * @param generation no chunk may be older
+     */
+    default boolean erase(Partition partition, long start, long end, long generation) {
+        return false;
+    }
+
+    /** Deletes the downloaded blocks, and returns the files that must vanish. Null while the manifest is outdated. Blocks on the disk. */
+    default @Nullable List<Path> dropCache() throws IOException {
+        return List.of();
     }
 
     /** Compaction must stay below this offset, or the bucket could miss a tombstone. */

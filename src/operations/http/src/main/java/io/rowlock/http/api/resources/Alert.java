@@ -29,6 +29,7 @@ record Alert(
                     "damaged-replica",
                     "unrepairable-records",
                     "scrub-overdue",
+                    "deletion-delayed",
                     "dead-letters-failing",
                     "database-login-failing",
                     "certificate-expiring",

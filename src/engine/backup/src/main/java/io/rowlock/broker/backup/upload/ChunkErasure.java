@@ -1,0 +1,93 @@
+package io.rowlock.broker.backup.upload;
+
+import io.rowlock.broker.backup.format.Extent;
+import io.rowlock.broker.backup.format.PartitionIndex;
+
+/** What one leader must upload again, because chunks have deleted records. Guarded by the lock of its {@link PartitionUpload}. */
+final class ChunkErasure {
+
+    /** Whether the next step removes the records below the log start from the first chunk. */
+    boolean trimDue;
+
+    /** Whether it is this partition's turn to begin a rewrite. */
+    boolean admitted;
+
+    /** Whether the last rewrite was discarded, because it took too long. */
+    boolean expired;
+
+    private PartitionIndex trimmed = PartitionIndex.EMPTY;
+    private long oldestGeneration;
+    private long rewrittenAt;
+    private boolean offered;
+    private boolean published;
+    private boolean preparesTiering;
+
+    void onTrimmed(PartitionIndex index) {
+        trimmed = index;
+        trimDue = false;
+    }
+
+    /** Whether the index is known to have no record below the offset. A chunk that starts inside a batch has the whole batch. */
+    boolean isTrimmed(PartitionIndex index, long start) {
+        if (start > Math.min(trimmed.start(), index.start())) {
+            return false;
+        }
+        if (start == 0 || index.extents().isEmpty()) {
+            return true;
+        }
+        Extent first = index.extents().get(0);
+        Extent checked = trimmed.extents().isEmpty() ? null : trimmed.extents().get(0);
+        return checked != null && (first.equals(checked) || first.start() >= checked.end());
+    }
+
+    void requireGeneration(long generation) {
+        oldestGeneration = Math.max(oldestGeneration, generation);
+    }
+
+    /** Consumers read a tiered index, so it must first lose what compaction has removed from the log. */
+    void prepareTiering(boolean needed, long generation) {
+        if (needed && !preparesTiering) {
+            requireGeneration(generation + 1);
+        }
+        preparesTiering = needed;
+    }
+
+    boolean holdsBackTiering() {
+        return preparesTiering && needsRewrite();
+    }
+
+    /**
+     * Generations alone would not tell: a trim renews only the first chunk, and a new page may list old chunks. So it takes a rewrite by
+     * this leader.
+     */
+    boolean needsRewrite() {
+        return rewrittenAt < oldestGeneration;
+    }
+
+    /** @param generation that of the rewrite's first chunk, or 0 if its index was discarded */
+    void onRewritten(long generation) {
+        rewrittenAt = generation;
+        published = false;
+        offered = false;
+        expired = false;
+    }
+
+    void onOffered() {
+        offered = true;
+    }
+
+    void onOfferPublished() {
+        published = offered;
+    }
+
+    boolean isPublished(long generation) {
+        return generation == 0 || (published && rewrittenAt >= generation);
+    }
+
+    /** Admits a rewrite once its chunks would be new enough. */
+    boolean admit(PartitionIndex index, boolean compacted, long generation) {
+        admitted =
+                (compacted || preparesTiering) && !index.tiered() && generation >= oldestGeneration && needsRewrite();
+        return admitted;
+    }
+}
