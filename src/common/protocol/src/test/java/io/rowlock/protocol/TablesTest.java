@@ -56,6 +56,7 @@ class TablesTest {
                         ApiKey.ACKNOWLEDGE_LOSSES,
                         ApiKey.SCRUB,
                         ApiKey.DROP_DAMAGED,
+                        ApiKey.PREVIEW_CONFIGS,
                         ApiKey.RESTORE_TOPIC,
                         ApiKey.LIST_DELETED_TOPICS);
     }

@@ -21,6 +21,7 @@ import io.rowlock.broker.assembly.DemotionAssembly;
 import io.rowlock.broker.assembly.DoctorAssembly;
 import io.rowlock.broker.assembly.DynamicBrokerSettings;
 import io.rowlock.broker.assembly.ElectionTasks;
+import io.rowlock.broker.assembly.ErasureAssembly;
 import io.rowlock.broker.assembly.FeatureAssembly;
 import io.rowlock.broker.assembly.GatewayAssembly;
 import io.rowlock.broker.assembly.GroupAssembly;
@@ -102,6 +103,7 @@ public final class Broker {
     private final RepairAssembly repairs;
     private final BackupAssembly backup;
     private final TopicRestoreAssembly restores;
+    private final ErasureAssembly erasure;
     private final BalancerAssembly balancer;
     private final DemotionAssembly demotions;
     private final GatewayAssembly gateway;
@@ -198,6 +200,7 @@ public final class Broker {
         backup.servePeers(context);
         this.restores = new TopicRestoreAssembly(context, backup, autoCreation);
         this.repairs = new RepairAssembly(context, directory);
+        this.erasure = new ErasureAssembly(context, directory, backup);
         this.balancer = new BalancerAssembly(context);
         this.demotions = new DemotionAssembly(context, directory);
         this.gateway = new GatewayAssembly(context, security);
@@ -229,6 +232,7 @@ public final class Broker {
                 repairs,
                 backup,
                 restores,
+                erasure,
                 balancer,
                 demotions,
                 gateway,
@@ -262,6 +266,7 @@ public final class Broker {
         repairs.start();
         backup.start(context);
         restores.start();
+        erasure.start();
         offsetsTopic.start();
     }
 

@@ -80,6 +80,8 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderPa
 import io.rowlock.protocol.message.OffsetForLeaderEpochRequest.OffsetForLeaderTopic;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse;
 import io.rowlock.protocol.message.OffsetForLeaderEpochResponse.EpochEndOffset;
+import io.rowlock.protocol.message.PreviewConfigsRequest;
+import io.rowlock.protocol.message.PreviewConfigsResponse;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
@@ -156,6 +158,7 @@ class EveryVersionTest {
             ApiKey.DESCRIBE_PROBLEMS,
             ApiKey.ACKNOWLEDGE_LOSSES,
             ApiKey.SCRUB,
+            ApiKey.PREVIEW_CONFIGS,
             ApiKey.DROP_DAMAGED,
             ApiKey.DESCRIBE_BALANCER,
             ApiKey.APPLY_DECLARATIONS,
@@ -281,6 +284,7 @@ class EveryVersionTest {
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
             case RESTORE_TOPIC, LIST_DELETED_TOPICS -> restoresNothingWithoutABucket(version);
             case DESCRIBE_PROBLEMS -> describesProblems(version);
+            case PREVIEW_CONFIGS -> previewsOnlyTopicsAndNodes(version);
             case SCRUB -> scrubs(version);
             case DROP_DAMAGED -> dropsNoIntactRecords(version);
             case ACKNOWLEDGE_LOSSES -> acknowledgesLosses(version);
@@ -298,6 +302,11 @@ class EveryVersionTest {
         assertThat(rejected.errorMessage()).contains("rowlock.object-storage.url");
         ListDeletedTopicsResponse listed = ask(ApiKey.LIST_DELETED_TOPICS, version, new ListDeletedTopicsRequest());
         assertThat(listed.topics()).isEmpty();
+    }
+
+    private void previewsOnlyTopicsAndNodes(int version) throws IOException {
+        PreviewConfigsResponse response = ask(ApiKey.PREVIEW_CONFIGS, version, new PreviewConfigsRequest());
+        assertThat(response.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
     }
 
     private void describesProblems(int version) throws IOException {

@@ -2,7 +2,10 @@ package io.rowlock.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.undo.TopicRestore;
+import io.rowlock.broker.simulation.BackupScenarios;
 import io.rowlock.broker.simulation.SimSite;
 import io.rowlock.broker.simulation.SiteTopics;
 import io.rowlock.protocol.ErrorCode;
@@ -17,6 +20,7 @@ import io.rowlock.protocol.message.RestoreTopicResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -121,6 +125,21 @@ class TopicRestoreScenariosTest {
         topics.restore(request().setTarget("successor"));
         assertThat(site.read(ORDERS)).containsExactly("a=");
         assertThat(site.read("successor")).containsExactly("late=");
+    }
+
+    @Test
+    void aProtectionDuringTheLastUploadEndsTheDeletion() {
+        site.bucket.stall(site.node, 5_000);
+        assertThat(topics.delete(ORDERS)).isEqualTo(ErrorCode.REQUEST_TIMED_OUT);
+        Wait.result(site.store()
+                .alterConfigs(List.of(new ConfigChange(
+                        new ConfigResource.Topic(ORDERS),
+                        (configs, overrides) -> new ConfigChange.Decision.Replace(
+                                BackupScenarios.with(configs, "deletion.protection", "true"))))));
+        site.produce(ORDERS, null, record("b"));
+        assertThat(topics.delete(ORDERS)).isEqualTo(ErrorCode.POLICY_VIOLATION);
+        assertThat(site.read(ORDERS)).containsExactly("a=", "b=");
+        assertThat(topics.deleted()).isEmpty();
     }
 
     @Test

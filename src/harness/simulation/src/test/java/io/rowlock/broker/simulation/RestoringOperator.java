@@ -97,6 +97,10 @@ final class RestoringOperator {
         if (topic == null && TopicRestore.in(image).stream().noneMatch(TopicRestore::isRunning)) {
             restore();
         } else if (topic != null && !finishing && admin.random.chance(20)) {
+            if (admin.random.chance(60)) {
+                // The other faults end before a deletion gives up.
+                bucket.stall(cluster.node(Math.max(1, topic.partitions().get(0).leader())), 9_000);
+            }
             ask(
                     ApiKey.DELETE_TOPICS,
                     5,

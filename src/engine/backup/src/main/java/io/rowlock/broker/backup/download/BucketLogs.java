@@ -28,6 +28,7 @@ import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,7 @@ public final class BucketLogs implements RemoteLogs {
     private final BucketContext node;
     private final ManifestCache manifests;
     private final RunningUploads uploads;
+    private final BlockCache cache;
     private final EvictedReads reads;
     private final Map<Partition, LeaderCatchUp> catchUps = new ConcurrentHashMap<>();
 
@@ -58,9 +60,9 @@ public final class BucketLogs implements RemoteLogs {
         this.node = node;
         this.manifests = manifests;
         this.uploads = uploads;
-        this.reads = new EvictedReads(
-                node,
-                new BlockCache(environment, dataDirectory, node.config().sizes().cache()));
+        this.cache =
+                new BlockCache(environment, dataDirectory, node.config().sizes().cache());
+        this.reads = new EvictedReads(node, cache);
     }
 
     public void start() {
@@ -216,6 +218,30 @@ public final class BucketLogs implements RemoteLogs {
                 .mapToLong(Extent::maxTimestamp)
                 .max()
                 .orElse(-1);
+    }
+
+    @Override
+    public long startOfLastBytes(Partition partition, long bytes) {
+        PartitionIndex index = index(partition);
+        long excess = Math.max(0, index.bytes() - bytes);
+        for (Extent extent : index.extents()) {
+            if (excess < extent.bytes()) {
+                double share = extent.isChunk() ? 0 : (double) excess / extent.bytes();
+                return extent.start() + Math.round(share * (extent.end() - extent.start()));
+            }
+            excess -= extent.bytes();
+        }
+        return index.end();
+    }
+
+    @Override
+    public boolean erase(Partition partition, long start, long end, long generation) {
+        return uploads.erase(partition, start, end, generation);
+    }
+
+    @Override
+    public @Nullable List<Path> dropCache() throws IOException {
+        return manifests.current() == null ? null : cache.dropAll();
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.cluster.placement.TopicService;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.undo.SavedOffset;
@@ -148,7 +149,12 @@ public final class RestoreFinisher {
                         && each.timeline() == ProducerIdFloor.timeline(node.image())
                         && each.status().problem().isEmpty());
         return successor != null && due
-                ? deletions.delete(List.of(successor)).thenCompose(results -> create(job, creation))
+                ? deletions
+                        .delete(List.of(successor))
+                        .thenCompose(results -> results.contains(new DeleteTopicResult.Protected())
+                                ? metadata.updateEntries(entries ->
+                                        job.fail(entries, "the topic that it replaces has deletion.protection"))
+                                : create(job, creation))
                 : CompletableFuture.completedFuture(null);
     }
 

@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.undo.TopicRestore;
+import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
@@ -220,6 +221,10 @@ public final class RestoreRequests {
             if (problem != null) {
                 throw new RestoreException(ErrorCode.INVALID_TOPIC_EXCEPTION, problem);
             }
+        } else if (DeletionProtection.isOn(existing.configs())) {
+            throw new RestoreException(
+                    ErrorCode.TOPIC_ALREADY_EXISTS,
+                    "a protected topic has the name " + existing.name() + ". Pass --as with another name");
         } else if (!request.replace()) {
             throw new RestoreException(
                     ErrorCode.TOPIC_ALREADY_EXISTS,

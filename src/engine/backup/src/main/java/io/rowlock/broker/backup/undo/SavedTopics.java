@@ -104,6 +104,7 @@ final class SavedTopics {
                 .thenComparing(each -> each.topic().complete()));
         for (DeletionKey key : node.bucket().deletions()) {
             if (key.nameHash() == name.hashCode()
+                    && node.image().topic(key.topicId()) == null
                     && key.atMillis() < beforeMillis
                     && ids.test(key.topicId())
                     && byId.size() < LISTED_MAX) {

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicRestore;
+import io.rowlock.broker.config.DeletionProtection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Creates, grows and deletes topics. Each topic of a call succeeds or fails by itself. */
 final class TopicRules {
@@ -103,9 +103,16 @@ final class TopicRules {
     }
 
     static List<DeleteTopicResult> delete(MetadataTransaction tx, List<UUID> topicIds) {
-        Set<UUID> existing = tx.read().topics(topicIds, List.of()).stream()
-                .map(StoredTopic::id)
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<UUID> existing = new HashSet<>();
+        Set<UUID> kept = new HashSet<>();
+        for (StoredTopic topic : tx.read().topics(topicIds, List.of())) {
+            (DeletionProtection.isOn(topic.configs()) ? kept : existing).add(topic.id());
+            if (kept.contains(topic.id()) && PendingDeletion.isIn(topic.configs())) {
+                // It was protected during its last upload, and must accept records again.
+                tx.add(new MetadataChange.TopicConfigsChanged(
+                        List.of(topic.withConfigs(PendingDeletion.removeFrom(topic.configs())))));
+            }
+        }
         if (!existing.isEmpty()) {
             tx.add(new TopicsDeleted(Set.copyOf(existing)));
         }
@@ -115,7 +122,7 @@ final class TopicRules {
             results.add(
                     existing.remove(id)
                             ? new DeleteTopicResult.Deleted(tx.version())
-                            : new DeleteTopicResult.Unknown());
+                            : kept.contains(id) ? new DeleteTopicResult.Protected() : new DeleteTopicResult.Unknown());
         }
         return results;
     }
@@ -133,7 +140,7 @@ final class TopicRules {
     /** Returns the number of topics that it has marked. */
     static int beginDeletion(MetadataTransaction tx, List<UUID> topicIds, PendingDeletion mark) {
         List<StoredTopic> marked = tx.read().topics(topicIds, List.of()).stream()
-                .filter(topic -> !PendingDeletion.isIn(topic.configs()))
+                .filter(topic -> !PendingDeletion.isIn(topic.configs()) && !DeletionProtection.isOn(topic.configs()))
                 .map(topic -> topic.withConfigs(mark.addTo(topic.configs())))
                 .toList();
         if (!marked.isEmpty()) {

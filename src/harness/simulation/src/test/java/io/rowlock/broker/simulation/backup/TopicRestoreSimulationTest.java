@@ -24,7 +24,7 @@ class TopicRestoreSimulationTest {
     @Test
     @Simulation
     void aRestoredTopicHasEveryAcknowledgedRecord() throws InterruptedException {
-        simulation.assertPasses(20, "restored topics", "complete restores", "verified records");
+        simulation.assertPasses(20, "restored topics", "complete restores", "incomplete restores", "verified records");
     }
 
     @SafetyTier
