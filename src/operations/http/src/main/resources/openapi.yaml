@@ -673,6 +673,48 @@ paths:
       responses:
         '204': {description: The record is never delivered.}
         default: {$ref: '#/components/responses/Problem'}
+  /outboxes/{outbox}/inbox-keys:
+    parameters:
+    - {$ref: '#/components/parameters/outbox'}
+    get:
+      operationId: listInboxKeys
+      tags: [Outboxes]
+      summary: List the waiting and held keys of the database's inboxes
+      description: Needs Describe on the cluster, and lists the topics that the user may describe. Covers the first 100,000 keys.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, by id.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InboxKeyPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /outboxes/{outbox}/inbox-keys/{record}/retry:
+    parameters:
+    - {$ref: '#/components/parameters/outbox'}
+    - {$ref: '#/components/parameters/record'}
+    post:
+      operationId: retryInboxRecord
+      tags: [Outboxes]
+      summary: Retry the failed record of a key
+      description: Needs Alter on the cluster, and Read on the inbox's topic.
+      responses:
+        '204': {description: 'The record is due, with all its attempts.'}
+        default: {$ref: '#/components/responses/Problem'}
+  /outboxes/{outbox}/inbox-keys/{record}:
+    parameters:
+    - {$ref: '#/components/parameters/outbox'}
+    - {$ref: '#/components/parameters/record'}
+    delete:
+      operationId: discardInboxRecord
+      tags: [Outboxes]
+      summary: Delete the failed record of a key
+      description: Needs Alter on the cluster, and Read on the inbox's topic.
+      responses:
+        '204': {description: The key continues with its next record.}
+        default: {$ref: '#/components/responses/Problem'}
   /links:
     get:
       operationId: listLinks
@@ -1204,6 +1246,12 @@ components:
       in: query
       description: The text to find.
       schema: {type: string, maxLength: 1000}
+    record:
+      name: record
+      in: path
+      required: true
+      description: The id of a record in an inbox.
+      schema: {$ref: '#/components/schemas/Int64'}
     regex:
       name: regex
       in: query
@@ -1294,7 +1342,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, link-problems, link-delayed, backup-problem, bucket-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:
@@ -1594,6 +1642,33 @@ components:
       properties:
         name: {type: string}
         value: {$ref: '#/components/schemas/Bytes'}
+    InboxKey:
+      type: object
+      required: [id, inbox, topic, partition, offset, records, attempts, dueMs, lastError]
+      properties:
+        id: {$ref: '#/components/schemas/Int64'}
+        inbox: {type: string}
+        topic: {type: string}
+        partition: {type: integer}
+        offset: {$ref: '#/components/schemas/Int64'}
+        records: {description: 'The key''s records in the inbox, including this one.', type: integer}
+        attempts: {type: integer}
+        dueMs:
+          description: The time of the next attempt. Null if the key is held.
+          type: [integer, 'null']
+        lastError:
+          description: Null unless the user may read the topic.
+          type: [string, 'null']
+        key: {description: 'Present, like value, if the user may read the topic.', $ref: '#/components/schemas/Bytes'}
+        value: {$ref: '#/components/schemas/Bytes'}
+    InboxKeyPage:
+      type: object
+      required: [items, total]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/InboxKey'}
+        total: {type: integer}
     Int64: {description: A 64-bit integer in decimal., type: string, pattern: '^-?[0-9]+$'}
     Link:
       type: object

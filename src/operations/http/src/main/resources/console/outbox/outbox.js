@@ -1,4 +1,4 @@
-// The page of an outbox, with its backlog, its scheduled records and its parked rows.
+// The page of an outbox, with its backlog, its scheduled records, its parked rows and the inboxes of its database.
 
 import { bytes, count, duration, plural, timestamp, words } from '../core/format.js'
 import { api, send } from '../core/http.js'
@@ -9,6 +9,7 @@ import { confirmAction } from '../ui/dialog.js'
 import { pagedList, paging } from '../ui/list.js'
 import { badge, notice, pageHeader, rowButton, tabs } from '../ui/page.js'
 import { content } from './content.js'
+import { inboxTab } from './inbox.js'
 import { scheduledTab } from './scheduled.js'
 
 /** @typedef {import('../core/scope.js').Scope} Scope */
@@ -19,7 +20,9 @@ import { scheduledTab } from './scheduled.js'
  */
 export function outboxPage(scope, name) {
   const tabName = () => segments()[2] ?? 'backlog'
-  const tab = scope.switching(tabName, inner => (tabName() === 'parked' ? parkedTab : tabName() === 'scheduled' ? scheduledTab : backlogTab)(inner, name))
+  /** @type {Map<string, (scope: Scope, name: string) => () => unknown>} */
+  const views = new Map([['parked', parkedTab], ['scheduled', scheduledTab], ['inbox', inboxTab]])
+  const tab = scope.switching(tabName, inner => (views.get(tabName()) ?? backlogTab)(inner, name))
   /** @type {import('../ui/list.js').PageResource<Api<'ParkedRow'>>} */
   const parked = scope.resource(() => api(path`/outboxes/${name}/parked`, { limit: 1 }))
   return () => {
@@ -27,7 +30,12 @@ export function outboxPage(scope, name) {
     const link = linkTo.outbox(name, 'parked')
     return html`
       ${pageHeader({ title: name, parent: ['Outboxes', '#/outboxes'] })}
-      ${tabs({ Backlog: linkTo.outbox(name), Scheduled: linkTo.outbox(name, 'scheduled'), [total ? `Parked rows (${count(total)})` : 'Parked rows']: link })}
+      ${tabs({
+        Backlog: linkTo.outbox(name),
+        Scheduled: linkTo.outbox(name, 'scheduled'),
+        [total ? `Parked rows (${count(total)})` : 'Parked rows']: link,
+        'Inbox keys': linkTo.outbox(name, 'inbox'),
+      })}
       ${total && tabName() !== 'parked'
         ? notice('warning', html`The relay cannot write ${plural(total, 'row')}. <a href=${link}>Show parked rows</a>`)
         : nothing}

@@ -30,12 +30,15 @@ public final class InstallScript {
             "schedule-1",
             "sink-1",
             "table-1",
+            "position-3",
             "columns-1",
             "outbox-5",
             "schedule-2",
             "sink-2",
             "table-2",
-            "table-3");
+            "table-3",
+            "inbox-1",
+            "inbox-2");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */
     private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+) AS(.*?;)$");

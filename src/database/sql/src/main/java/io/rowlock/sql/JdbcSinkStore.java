@@ -1,5 +1,6 @@
 package io.rowlock.sql;
 
+import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.outbox.source.SinkChanges;
@@ -7,8 +8,10 @@ import io.rowlock.broker.outbox.source.SinkRecord;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.security.Principal;
 import java.sql.Array;
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +30,8 @@ final class JdbcSinkStore implements SinkStore {
             SELECT s.id, left(s.topic, 250), left(s.role_name, 1000), s.token, s.topic_id, left(s.problem, 2000),
                 p.partitions, p.epochs, p.offsets, p.ends, upper(s.mode),
                 EXISTS (SELECT FROM pg_attribute WHERE attrelid = s.target_table AND attname = 'key' AND atttypid = 'bytea'::regtype),
-                left(s.target_topic, 250), %s
-            FROM (SELECT * FROM rowlock.sink WHERE active AND mode IN ('intake', 'latest', 'all') ORDER BY id LIMIT 100) AS s, LATERAL (
+                left(s.target_topic, 510), %s
+            FROM (SELECT * FROM rowlock.sink WHERE active AND mode IN ('intake', 'latest', 'all', 'inbox') ORDER BY id LIMIT 100) AS s, LATERAL (
                 SELECT array_agg(partition) AS partitions, array_agg(leader_epoch) AS epochs, array_agg(next_offset) AS offsets,
                     array_agg(end_offset) AS ends
                 FROM (SELECT * FROM rowlock.sink_position WHERE sink_id = s.id LIMIT 100000) AS limited) AS p""";
@@ -39,6 +42,10 @@ final class JdbcSinkStore implements SinkStore {
             EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id),
             EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = s.id AND retry_at <= now()), s.as_owner AND s.role_name <> session_user,
             left(rowlock.table_problem(s.target_table, s.table_name, s.former_name), 1000), rowlock.table_observe(s)""");
+
+    private static final String INBOX = """
+            SELECT records, bytes, overdue_ms, waiting, left(coalesce(first_waiting, ''), 2000), held, left(coalesce(first_held, ''), 2000)
+            FROM rowlock.inbox_status(?)""";
 
     /** It ends with the record that reaches 4 MiB. No record that a node has parked exceeds the other limit. */
     private static final String DUE_RETRIES = """
@@ -70,13 +77,14 @@ final class JdbcSinkStore implements SinkStore {
         return connections
                 .call(connection -> {
                     hasOldSql = hasOldSql && !connections.hasFunction(connection, "sink_store_rows");
-                    return connections.query(connection, hasOldSql ? LOAD_RELEASED : LOAD_CURRENT, this::toSink);
+                    return connections.query(
+                            connection, hasOldSql ? LOAD_RELEASED : LOAD_CURRENT, row -> toSink(connection, row));
                 })
                 // The database may have been restored from before its upgrade.
                 .whenComplete((sinks, failure) -> hasOldSql |= failure != null);
     }
 
-    private Sink toSink(ResultSet row) throws SQLException {
+    private Sink toSink(Connection connection, ResultSet row) throws SQLException {
         Map<Integer, Position> positions = new TreeMap<>();
         Array partitions = row.getArray(7);
         if (partitions != null) {
@@ -88,10 +96,11 @@ final class JdbcSinkStore implements SinkStore {
                 positions.put(indexes[i], new Position(offsets[i], epochs[i], ends[i]));
             }
         }
+        Sink.Mode mode = Sink.Mode.valueOf(row.getString(11));
         return new Sink(
                 row.getLong(1),
                 row.getString(2),
-                Sink.Mode.valueOf(row.getString(11)),
+                mode,
                 new Sink.Target(
                         row.getString(13),
                         row.getBoolean(12),
@@ -104,7 +113,21 @@ final class JdbcSinkStore implements SinkStore {
                 positions,
                 row.getString(6),
                 row.getBoolean(14),
-                row.getBoolean(15));
+                row.getBoolean(15),
+                mode == Sink.Mode.INBOX
+                        ? connections
+                                .query(connection, INBOX, JdbcSinkStore::toInbox, row.getLong(1))
+                                .get(0)
+                        : InboxStatus.EMPTY);
+    }
+
+    private static InboxStatus toInbox(ResultSet row) throws SQLException {
+        return new InboxStatus(
+                row.getLong(1),
+                row.getLong(2),
+                Duration.ofMillis(row.getLong(3)),
+                new InboxStatus.FailedKeys(row.getLong(4), row.getString(5)),
+                new InboxStatus.FailedKeys(row.getLong(6), row.getString(7)));
     }
 
     @Override

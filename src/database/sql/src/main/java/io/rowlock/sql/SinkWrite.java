@@ -54,6 +54,9 @@ final class SinkWrite {
                         Long[]::new),
                 "NULL, NULL",
                 parkedReasons());
+        if (sink.mode() == Sink.Mode.INBOX) {
+            return "SELECT " + call("sink_store_inbox", begin, parked, call("sink_records", rows(), "NULL, NULL"));
+        }
         if (sink.mode() != Sink.Mode.INTAKE) {
             return "SELECT "
                     + call(
@@ -146,7 +149,9 @@ final class SinkWrite {
     private String rows() {
         List<Row> rows = changes.rows();
         return join(
-                records(rows.stream().map(Row::record).toList(), HeaderJson::object),
+                records(
+                        rows.stream().map(Row::record).toList(),
+                        sink.mode() == Sink.Mode.INBOX ? HeaderJson::array : HeaderJson::object),
                 bind(rows, row -> row.record().timestamp(), Long[]::new),
                 bind(rows, Row::keyJson, String[]::new),
                 bind(rows, Row::valueJson, String[]::new));

@@ -5,6 +5,7 @@ import static org.openqa.selenium.Keys.ENTER;
 import static org.openqa.selenium.Keys.ESCAPE;
 import static org.openqa.selenium.Keys.TAB;
 
+import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
@@ -177,6 +178,24 @@ class AdministrationTest extends OnOneNode {
         user.press("Cancel <b>a/b</b>");
         user.confirm("Delete record", "Cancelled <b>a/b</b>.");
         user.sees(".state", "No scheduled records");
+    }
+
+    @Test
+    void retriesAndDiscardsTheHeldRecordOfAnInbox() throws SQLException {
+        OutboxDatabase database = new OutboxDatabase(node.postgres(), node.postgres());
+        database.run("SELECT rowlock.open_inbox('billing', 'bills', 1), rowlock.produce('bills', 'ada', 'due')");
+        database.await("SELECT rowlock.retry(id, NULL, 'No account') FROM rowlock.v_inbox_keys", "held");
+        String record = "record "
+                + database.query("SELECT id FROM rowlock.v_inbox_keys").get(0);
+
+        user.open(node, "/outboxes/cluster/inbox");
+        user.seesRow("billing ada due 1 1 Held No account");
+        user.browser().screenshot("inbox");
+        user.press("Retry " + record);
+        user.confirm("Retry", "is due.");
+        user.press("Discard " + record);
+        user.confirm("Discard", "Discarded " + record);
+        user.sees(".state", "No waiting or held keys");
     }
 
     @Test

@@ -57,7 +57,7 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     public static OutboxDatabase createWithFirstSinks(PostgresAccess admin, String name) {
         PostgresAccess owner = createEmpty(admin, name);
         String script = InstallScript.text();
-        run(owner, script.substring(0, script.indexOf(InstallScript.part("columns-1"))));
+        run(owner, script.substring(0, script.indexOf(InstallScript.part("position-3"))));
         return withApplication(admin, owner, name + "_app");
     }
 

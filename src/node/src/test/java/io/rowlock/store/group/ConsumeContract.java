@@ -10,8 +10,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The behaviour of {@code rowlock.consume} in both kinds of database. The topic {@code t} has 2 partitions. */
@@ -92,10 +94,7 @@ abstract class ConsumeContract {
         try (Connection zombie = begin()) {
             assertThat(consume(zombie, "0")).isTrue();
             CompletableFuture<Boolean> successor = CompletableFuture.supplyAsync(() -> consume("0"));
-            Wait.until(
-                    "the successor waits",
-                    () -> query("SELECT count(*) FROM pg_locks WHERE NOT granted")
-                            .equals("1"));
+            awaitWaiter();
             if (zombieCommits) {
                 zombie.commit();
             } else {
@@ -179,5 +178,62 @@ abstract class ConsumeContract {
                     .hasMessageStartingWith("42501");
             connection.rollback();
         }
+    }
+
+    @AfterEach
+    void dropInboxes() {
+        query("SELECT rowlock.drop_inbox(name) FROM rowlock.inbox");
+    }
+
+    /** Closes the inbox, so that no node moves its positions. */
+    private String switchToAnInbox() {
+        query(
+                "SELECT rowlock.open_inbox('i', 't', from_group => 'g', start_offsets => '{2,3}'), rowlock.close_inbox('i')");
+        return query("SELECT concat_ws(' ', next_offsets -> '0', next_offsets -> '1') FROM rowlock.v_inboxes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, COMMIT, 6 3", "true, ROLLBACK, 2 3", "false, COMMIT, 6 3", "false, ROLLBACK, 5 3"})
+    void anInboxWaitsForAnOpenTransactionAndThenFencesTheGroup(boolean isFirst, String end, String starts)
+            throws SQLException {
+        assertThat(isFirst || consume("4")).isTrue();
+        try (Connection consumer = begin()) {
+            assertThat(consume(consumer, "5")).isTrue();
+            CompletableFuture<String> switched = CompletableFuture.supplyAsync(this::switchToAnInbox);
+            awaitWaiter();
+            query(consumer, end);
+            assertThat(Wait.result(switched)).isEqualTo(starts);
+        }
+        assertThatThrownBy(() -> consume("6")).hasMessageStartingWith("RL005");
+        assertThat(query("SELECT rowlock.consume('other', 't', 0, 6)")).isEqualTo("t");
+    }
+
+    @Test
+    void aFirstTransactionThatBeginsDuringTheSwitchIsFenced() throws SQLException {
+        try (Connection opener = begin()) {
+            query(opener, "SELECT rowlock.open_inbox('i', 't', from_group => 'g')");
+            CompletableFuture<Boolean> consumer = CompletableFuture.supplyAsync(() -> consume("0"));
+            awaitWaiter();
+            opener.commit();
+            assertThatThrownBy(() -> Wait.result(consumer)).hasStackTraceContaining("RL005");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, RL005", "false, 40001"})
+    void aSnapshotFromBeforeTheSwitchIsFenced(boolean isFirst, String state) throws SQLException {
+        assertThat(isFirst || consume("4")).isTrue();
+        try (Connection consumer = begin()) {
+            query(consumer, "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+            switchToAnInbox();
+            assertThatThrownBy(() -> consume(consumer, "5")).hasMessageStartingWith(state);
+            consumer.rollback();
+        }
+    }
+
+    private void awaitWaiter() {
+        Wait.until(
+                "a transaction waits",
+                () -> query("SELECT count(*) FROM pg_locks WHERE NOT granted").equals("1"));
     }
 }

@@ -97,7 +97,10 @@ public final class SchemaMigration {
                                 "schedule-2",
                                 "sink-2",
                                 "table-2",
-                                "table-3")
+                                "table-3",
+                                "position-3",
+                                "inbox-1",
+                                "inbox-2")
                         .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);

@@ -1,6 +1,7 @@
 package io.rowlock.broker.doctor;
 
 import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.demotion.IsrExit;
 import io.rowlock.broker.cluster.election.LeaderlessReporter;
@@ -68,12 +69,14 @@ public final class ClusterAlerts {
 
     private final MetadataImage image;
     private final Predicate<String> mayDescribe;
+    private final Predicate<String> mayRead;
     private final Map<AlertKind.Severity, Set<DescribedProblem>> found = new EnumMap<>(AlertKind.Severity.class);
 
     /** Starts with what the metadata shows. */
-    ClusterAlerts(MetadataImage image, Predicate<String> mayDescribe) {
+    ClusterAlerts(MetadataImage image, Predicate<String> mayDescribe, Predicate<String> mayRead) {
         this.image = image;
         this.mayDescribe = mayDescribe;
+        this.mayRead = mayRead;
         image.nodes().stream()
                 .filter(node -> !node.isServing())
                 .forEach(node -> add(AlertKind.NODE_DOWN, node.id(), "Node " + node.id() + " is down."));
@@ -90,7 +93,7 @@ public final class ClusterAlerts {
 
     /** Writes a node's metrics to the sink, and then the numbers of the cluster's problems and of its own. */
     public static void readWithProblems(int nodeId, MetadataImage image, NodeStats stats, MetricSink sink) {
-        ClusterAlerts alerts = new ClusterAlerts(image, topic -> true);
+        ClusterAlerts alerts = new ClusterAlerts(image, topic -> true, topic -> true);
         alerts.addNode(nodeId, stats.readLocally(METRICS, sink));
         Map<String, Long> counts = alerts.list(false).stream()
                 .collect(Collectors.groupingBy(DescribedProblem::kind, Collectors.counting()));
@@ -200,9 +203,17 @@ public final class ClusterAlerts {
                 Stream.of(AlertKind.values())
                         .filter(kind -> kind.label().equals(alert.kind()))
                         .findFirst()
-                        .ifPresentOrElse(kind -> add(kind, id, alert.message()), () -> addOfLaterRelease(id, alert));
+                        .ifPresentOrElse(
+                                kind -> add(kind, id, shownMessage(alert)), () -> addOfLaterRelease(id, alert));
             }
         }
+    }
+
+    private String shownMessage(StatsAlert alert) {
+        int records = alert.message().indexOf(AlertSink.RECORDS);
+        return records < 0 || mayRead.test(alert.topic())
+                ? alert.message()
+                : alert.message().substring(0, records);
     }
 
     private void addOfLaterRelease(int id, StatsAlert alert) {
@@ -210,7 +221,7 @@ public final class ClusterAlerts {
                 AlertKind.Severity.WARNING,
                 new DescribedProblem()
                         .setKind(alert.kind())
-                        .setMessage(alert.message())
+                        .setMessage(shownMessage(alert))
                         .setNode(id)
                         .setRemedy("Run rowlock doctor against node " + id + ", which has a later release."));
     }

@@ -42,7 +42,9 @@ public record DescribeProblemsHandler(
         Stages.forEach(running, this::query)
                 .thenAccept(results -> context.execute(() -> {
                     ClusterAlerts alerts = new ClusterAlerts(
-                            now, topic -> context.access().permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic));
+                            now,
+                            topic -> context.access().permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
+                            topic -> context.access().permits(AclOperation.READ, ResourceType.TOPIC, topic));
                     results.forEach(result -> result.accept(alerts));
                     if (request.includeRisks()) {
                         alerts.addRisks(settings.get());

@@ -2,14 +2,21 @@ package io.rowlock.broker.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
+import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterAlertsTest {
 
@@ -21,6 +28,23 @@ class ClusterAlertsTest {
                 .containsExactly(ClusterAlerts.LONG_TRANSACTION_SECONDS);
         assertThat(thresholds(rules, BrokerMetrics.OUTBOX_AGE)).containsExactly(ClusterAlerts.OUTBOX_DELAY_SECONDS);
         assertThat(thresholds(rules, BrokerMetrics.LINK_LAG_SECONDS)).containsExactly(ClusterAlerts.LINK_LAG_SECONDS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, Held. First records: secret", "false, Held."})
+    void onlyAReaderOfTheTopicSeesItsRecords(boolean mayRead, String shown) {
+        ClusterAlerts alerts = new ClusterAlerts(MetadataImage.EMPTY, topic -> true, topic -> mayRead);
+        StatsAlert held = new StatsAlert()
+                .setKind(AlertKind.INBOX_KEYS_HELD.label())
+                .setTopic("t")
+                .setMessage("Held." + AlertSink.RECORDS + "secret");
+
+        alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(held)));
+
+        assertThat(alerts.list(false))
+                .filteredOn(each -> each.kind().equals(held.kind()))
+                .map(each -> each.message())
+                .containsExactly(shown);
     }
 
     private static List<Long> thresholds(String rules, Metric metric) {

@@ -50,6 +50,14 @@ public enum AlertKind {
     OUTBOX_PARKED(Severity.WARNING, "Query rowlock.v_outbox_parked in that database, and retry or discard the rows."),
     SINK_PROBLEM(Severity.WARNING, "Fix the cause, and the sink continues. See docs/manage/sinks.md."),
     SINK_PARKED(Severity.WARNING, "Query rowlock.v_sink_parked in that database, and retry or discard the rows."),
+    INBOX_FULL(
+            Severity.WARNING,
+            "Add workers, or resolve the keys with the most records in rowlock.v_inbox_keys. See docs/manage/inboxes.md."),
+    INBOX_STALLED(
+            Severity.WARNING,
+            "Start or add workers, or end the transaction of a frozen one. See docs/manage/inboxes.md."),
+    INBOX_KEYS_HELD(Severity.WARNING, "Fix the cause, and retry or discard the records. See docs/manage/inboxes.md."),
+    INBOX_KEYS_WAITING(Severity.WARNING, "Fix the cause, and the keys continue. See docs/manage/inboxes.md."),
     LINK_PROBLEMS(Severity.WARNING, "Run rowlock link status for all problems. See docs/manage/links.md."),
     LINK_DELAYED(
             Severity.WARNING,

@@ -6,6 +6,9 @@ import io.rowlock.ports.async.OutageLogger;
 @FunctionalInterface
 public interface AlertSink {
 
+    /** Starts the part of a message that quotes records. Only a user who may read the topic sees it. */
+    String RECORDS = " First records: ";
+
     /**
      * @param topic only a user who may describe it sees the problem. Empty for a problem of the cluster
      * @param message says what is wrong and why, without credentials

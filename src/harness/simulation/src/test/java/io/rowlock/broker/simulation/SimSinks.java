@@ -1,5 +1,6 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkRecord;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The sinks of a simulated database. They behave as {@code sink-1.sql} does, and each write is durable. */
@@ -24,12 +26,29 @@ public final class SimSinks {
     public static final class Entry {
         public final List<SinkChanges.Parked> parked = new ArrayList<>();
         public Sink sink;
+        Supplier<InboxStatus> inbox = () -> InboxStatus.EMPTY;
 
         private final Consumer<SinkChanges> target;
 
         private Entry(Sink sink, Consumer<SinkChanges> target) {
             this.sink = sink;
             this.target = target;
+        }
+
+        private Sink load() {
+            return new Sink(
+                    sink.id(),
+                    sink.topic(),
+                    sink.mode(),
+                    sink.target(),
+                    sink.principal(),
+                    sink.token(),
+                    sink.topicId(),
+                    sink.positions(),
+                    null,
+                    false,
+                    false,
+                    inbox.get());
         }
 
         /** Whether the sink has read exactly the leader's log. */
@@ -70,7 +89,8 @@ public final class SimSinks {
                         Map.of(),
                         null,
                         false,
-                        false),
+                        false,
+                        InboxStatus.EMPTY),
                 target);
         entries.add(entry);
         return entry;
@@ -91,7 +111,7 @@ public final class SimSinks {
             @Override
             public CompletionStage<List<Sink>> load() {
                 return connection.call(() -> CompletableFuture.completedFuture(
-                        entries.stream().map(entry -> entry.sink).toList()));
+                        entries.stream().map(Entry::load).toList()));
             }
 
             @Override

@@ -125,6 +125,9 @@ class PgBouncerTest {
                             .hasSize(7));
             shop.run("SELECT rowlock.materialize('pooled', 'pooled')", "SELECT rowlock.produce('pooled', 'k', '1')");
             shop.await("SELECT value FROM pooled", "1");
+            shop.run("SELECT rowlock.open_inbox('pooled', 'pooled')");
+            shop.await("SELECT records FROM rowlock.v_inboxes", "8");
+            shop.await("SELECT record_offset FROM rowlock.take('pooled')", "7");
             assertThat(shop.query(session))
                     .filteredOn(line -> !before.contains(line))
                     .isEmpty();

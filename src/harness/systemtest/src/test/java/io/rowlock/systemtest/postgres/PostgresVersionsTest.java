@@ -110,6 +110,9 @@ class PostgresVersionsTest {
         String consume = "SELECT rowlock.consume_or_raise('billing', '%s', 0, 0)".formatted(topic);
         database.run(consume);
         assertThatThrownBy(() -> database.run(consume)).hasMessageStartingWith("RL004");
+        database.run("SELECT rowlock.open_inbox('billing', '%s', from_group => 'billing')".formatted(topic));
+        database.await("SELECT rowlock.retry(id, '0') FROM rowlock.v_inbox_keys", "waiting");
+        database.await("SELECT record_offset FROM rowlock.take('billing')", "1");
         database.query("SELECT viewname FROM pg_views WHERE schemaname = 'rowlock'")
                 .forEach(view -> database.own("TABLE rowlock." + view));
         return topic;

@@ -83,6 +83,9 @@ class ApiRightsTest extends OnOneNode {
             DELETE /outboxes/cluster/parked/1           |
             GET /outboxes/cluster/scheduled             |
             DELETE /outboxes/cluster/scheduled?id=a     |
+            GET /outboxes/cluster/inbox-keys            |
+            POST /outboxes/cluster/inbox-keys/1/retry   |
+            DELETE /outboxes/cluster/inbox-keys/1       |
             GET /clients                                |
             GET /clients/any                            |
             GET /clients/any/metrics                    |

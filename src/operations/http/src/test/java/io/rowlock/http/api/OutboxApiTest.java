@@ -39,7 +39,10 @@ class OutboxApiTest {
                         SELECT 9007199254740992 + n, now(), 1, 'shop', topic, convert_to(repeat('€', 500), 'UTF8'), 'DENIED', 'm'
                         FROM unnest('{secret,described,read}'::text[]) WITH ORDINALITY AS t (topic, n);
                         SELECT rowlock.schedule('../' || topic || ' &', '2100-01-01Z', topic, 'k', 'v')
-                        FROM unnest('{secret,described,read}'::text[]) AS topic""");
+                        FROM unnest('{secret,described,read}'::text[]) AS topic;
+                        SELECT rowlock.open_inbox(topic, topic) FROM unnest('{secret,described,read}'::text[]) AS topic;
+                        INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size, last_error, key)
+                        SELECT length(name), sink_id, 'infinity', 0, 0, 0, 1, 'broken', 'k' FROM rowlock.inbox""");
             }
             fixture.secure();
             fixture.cluster().setPassword("ada", "password");
@@ -63,7 +66,9 @@ class OutboxApiTest {
             assertThat(each(scheduled, "/value/text")).containsExactly("", "v");
             assertThat(each(ada.get(scheduled("read")), "/dueMs")).containsExactly("4102444800000");
             ada.expect(403, "DELETE", scheduled("read"), "");
+            ada.expect(403, "DELETE", "/outboxes/shop/inbox-keys/4", "");
             retriesAndDiscardsWithAlterAndWrite(fixture, ada);
+            resolvesInboxKeysWithAlterAndRead(ada);
             assertThat(each(ada.get("/outboxes/shop/scheduled"), "/topic")).containsExactly("described");
         }
     }
@@ -93,5 +98,18 @@ class OutboxApiTest {
 
         assertThat(each(ada.get("/outboxes/shop/backlog"), "/records")).containsExactly("3");
         assertThat(each(ada.get("/outboxes/shop/parked"), "/id")).isEmpty();
+    }
+
+    /** A record's id is the length of its topic's name. */
+    private static void resolvesInboxKeysWithAlterAndRead(ApiClient ada) {
+        String keys = "/outboxes/shop/inbox-keys";
+        assertThat(each(ada.get(keys), "/lastError")).containsExactly("broken", "null");
+        assertThat(each(ada.get(keys), "/key/text")).containsExactly("k", "");
+        ada.expect(404, "DELETE", keys + "/6", "");
+        ada.expect(403, "POST", keys + "/9/retry", "");
+        ada.expect(204, "POST", keys + "/4/retry", "");
+        assertThat(ada.get(keys).at("/items/0/dueMs").asLong()).isPositive();
+        ada.expect(204, "DELETE", keys + "/4", "");
+        assertThat(each(ada.get(keys), "/topic")).containsExactly("described");
     }
 }

@@ -51,7 +51,7 @@ public enum Feature {
     CLIENT_METRICS("rowlock.client.metrics.version", 1),
 
     /**
-     * Level 1 allows demotions, stored losses, {@code remote.log.outage.policy}, and links that encrypt credentials, copy share groups and take over
+     * Level 1 allows inboxes, demotions, stored losses, {@code remote.log.outage.policy}, and links that encrypt credentials, copy share groups and take over
      * tiered topics. Release 18d862f0 would store a share group's offsets as a consumer group's, and send encrypted passwords to a source.
      */
     RECOVERY("rowlock.recovery.version", 1);

@@ -268,6 +268,19 @@ public enum StateKind {
                     RESTORE,
                     FAILOVER),
             rejected("The table keeps its rows, and waits for an operator.", RECREATED_TOPIC)),
+    INBOXES(
+            "inboxes in an attached database",
+            Map.of(),
+            kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, OFF_AND_ON),
+            kept(
+                    "Lost records that it has read still take effect. It parks a notice, and continues with the new ones.",
+                    LOST_DISK,
+                    RESTORE,
+                    FAILOVER),
+            kept(
+                    "It reads them from their start. A key that moves keeps its order only if the inbox has no lag.",
+                    ADDED_PARTITIONS),
+            kept("It keeps its records, and continues at the start of the new topic.", RECREATED_TOPIC)),
     NODES(
             "nodes, the balancer and the cluster secret",
             Map.of(

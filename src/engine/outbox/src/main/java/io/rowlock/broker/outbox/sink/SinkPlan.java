@@ -65,8 +65,9 @@ final class SinkPlan {
         }
         changes = new SinkChanges(topic.id());
         topic.partitions().forEach(partition -> changes.behind().add(partition.index()));
-        isTable = sink.mode() != Sink.Mode.INTAKE;
-        if (topic.id().equals(sink.topicId())) {
+        isTable = mode == Sink.Mode.LATEST || mode == Sink.Mode.ALL;
+        // An inbox can have positions before its first write.
+        if (sink.topicId() == null || topic.id().equals(sink.topicId())) {
             start = new TreeMap<>(sink.positions());
             if (isTable && !restores.isEmpty()) {
                 sink.positions().forEach((partition, position) -> restartIfLost(topic, partition, position));
@@ -77,7 +78,7 @@ final class SinkPlan {
         LinkedTopic link = LinkedTopic.of(topic.configs());
         if (link != null && link.sourceTopicId().equals(sink.topicId())) {
             sink.positions().forEach((partition, position) -> moveToCopy(link, partition, position));
-        } else if (isTable && sink.topicId() != null) {
+        } else if (isTable) {
             // The table may be the only copy of the deleted topic.
             throw new IllegalStateException(
                     "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
@@ -119,6 +120,10 @@ final class SinkPlan {
 
     boolean isBehind() {
         return isFull() || changes.positions().values().stream().anyMatch(each -> each.nextOffset() < each.endOffset());
+    }
+
+    long memory() {
+        return memory;
     }
 
     private boolean isFull() {

@@ -8,7 +8,9 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.security.acl.Access;
 import io.rowlock.log.compaction.CompactionConfig;
@@ -58,6 +60,11 @@ final class SinkSession {
     /** Halved after a failed write, because a table with a slow trigger would time out at the same size forever. */
     private int recordsMax = SinkPlan.RECORDS_MAX;
 
+    /** What an inbox may still receive. Counting its rows is expensive, so only a load notices what workers have taken. */
+    private long recordRoom;
+
+    private long byteRoom;
+
     private boolean mayHaveRetries;
     private long confirmedNanos;
     private volatile @Nullable String problem;
@@ -86,6 +93,8 @@ final class SinkSession {
         storedProblem = stored.problem();
         awaitsReload = false;
         mayHaveRetries = stored.hasDueRetries();
+        recordRoom = InboxStatus.RECORDS_MAX - stored.inbox().records();
+        byteRoom = InboxStatus.BYTES_MAX - stored.inbox().bytes();
     }
 
     /** Any thread. */
@@ -103,6 +112,7 @@ final class SinkSession {
         if (knownRisk != null) {
             alerts.report(AlertKind.RISKY_SETTING, sink.topic(), name + knownRisk);
         }
+        InboxAlerts.report(source, sink, alerts);
         if (sink.hasParked()) {
             alerts.report(
                     AlertKind.SINK_PARKED,
@@ -167,9 +177,10 @@ final class SinkSession {
 
     private TopicInfo readableTopic() {
         MetadataImage image = environment.image().get();
-        if (!FeatureLevels.finalizedIn(image).isEnabled(Feature.SINKS)) {
+        Feature needed = sink.mode() == Sink.Mode.INBOX ? Feature.RECOVERY : Feature.SINKS;
+        if (!FeatureLevels.finalizedIn(image).isEnabled(needed)) {
             throw new IllegalStateException(
-                    "The feature " + Feature.SINKS.featureName() + " is off: upgrade all nodes, then raise it");
+                    "The feature " + needed.featureName() + " is off: upgrade all nodes, then raise it");
         }
         if (!access().permits(AclOperation.READ, ResourceType.TOPIC, sink.topic())) {
             throw new IllegalStateException(sink.principal() + " has no READ permission on topic " + sink.topic());
@@ -185,13 +196,17 @@ final class SinkSession {
         return environment.authorizer().forConnection(null).access(sink.principal(), ApiKey.FETCH);
     }
 
+    private boolean hasRoom() {
+        return recordRoom > 0 && byteRoom > 0;
+    }
+
     private SinkPlan newPlan(TopicInfo topic) {
         CompactionConfig compaction = environment.settings().apply(topic).compaction();
         return new SinkPlan(
                 sink,
                 topic,
                 Divergence.restoresOf(environment.image().get(), topic.id()),
-                recordsMax,
+                hasRoom() ? (int) Math.min(recordsMax, recordRoom) : 0,
                 compaction == null ? Long.MAX_VALUE : compaction.deleteRetentionMillis());
     }
 
@@ -226,6 +241,10 @@ final class SinkSession {
             planIntake(topic, mapper -> records.accept(plan, mapper));
             return CompletableFuture.completedFuture(plan);
         }
+        if (sink.mode() == Sink.Mode.INBOX) {
+            planInbox(plan, records);
+            return CompletableFuture.completedFuture(plan);
+        }
         risk = sink.target().hasOldSql()
                 ? " depends on the order of its reads if a key is in several partitions: run rowlock install-sql in that database."
                 : null;
@@ -250,6 +269,17 @@ final class SinkSession {
                             return second;
                         },
                         thread);
+    }
+
+    /** A full inbox has one turn for each load, which updates its lag. */
+    private void planInbox(SinkPlan plan, BiConsumer<SinkPlan, RecordMapper> records) {
+        records.accept(plan, (record, changes) -> {
+            changes.rows().add(new SinkChanges.Row(record, null, null));
+            return 0;
+        });
+        recordRoom -= plan.changes.rows().size();
+        byteRoom -= plan.memory();
+        awaitsReload = !hasRoom();
     }
 
     private void planIntake(TopicInfo intake, Consumer<RecordMapper> records) {

@@ -25,11 +25,12 @@ public record Sink(
         Map<Integer, Position> positions,
         @Nullable String problem,
         boolean hasParked,
-        boolean hasDueRetries) {
+        boolean hasDueRetries,
+        InboxStatus inbox) {
     /**
      * What the database knows about a sink's table or target topic.
      *
-     * @param topic where an intake delivers, or null
+     * @param topic where an intake delivers, an inbox's name after the word "inbox", or null
      * @param hasBinaryKeys whether the table takes each key as it is, without decoding it
      * @param writer the role whose login must write the table, or null for the source's
      * @param problem why the table may not be the one that applications read, or null
@@ -49,7 +50,9 @@ public record Sink(
         /** A table has a row for each key. */
         LATEST,
         /** A table has a row for each record. */
-        ALL
+        ALL,
+        /** Workers take them. */
+        INBOX
     }
 
     /**
@@ -74,6 +77,7 @@ public record Sink(
                 newPositions,
                 problem,
                 hasParked,
-                hasDueRetries);
+                hasDueRetries,
+                inbox);
     }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param positions the new ones, by partition index
  * @param commands for an intake, in the order of each partition
  * @param cleared by partition index, the offset from which a table's rows are deleted first
- * @param rows for a table, in the order of each partition
+ * @param rows for a table or an inbox, in the order of each partition
  * @param compacted the partitions from which compaction has removed unread records, each with the milliseconds for which it keeps a tombstone
  * @param retried the ids of the parked records that this write stores, or parks again
  * @param behind the partitions that have not been read to their end
@@ -46,7 +46,7 @@ public record SinkChanges(
             @Nullable Long dueMillis,
             @Nullable Integer targetPartition) {}
 
-    /** A record for a table. The JSON of its key or value is null unless that has a schema. */
+    /** A record for a table or an inbox. The JSON of its key or value is null unless a table decodes it with a schema. */
     public record Row(
             SinkRecord record,
             @Nullable String keyJson,

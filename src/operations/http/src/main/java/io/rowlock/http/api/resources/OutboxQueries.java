@@ -28,8 +28,8 @@ final class OutboxQueries {
 
     private static final int CONNECTIONS_MAX = 2;
     private static final int TIMEOUT_SECONDS = 2;
-    private static final int ROWS_MAX = 100_000;
-    private static final int CONTENT_BYTES = 1024;
+    static final int ROWS_MAX = 100_000;
+    static final int CONTENT_BYTES = 1024;
 
     private static final String BACKLOG = """
             SELECT topic, count(*), sum(size), (extract(epoch FROM clock_timestamp() - min(created_at)) * 1000)::bigint
@@ -48,8 +48,6 @@ final class OutboxQueries {
 
     private static final int SCHEDULED_MAX = 10_000;
 
-    private static final String HAS_SCHEDULED =
-            "SELECT FROM pg_catalog.pg_class WHERE oid = pg_catalog.to_regclass('rowlock.scheduled')::oid";
     private static final String SCHEDULED_IDS = "SELECT id, topic FROM rowlock.scheduled ORDER BY due, number LIMIT ?";
     private static final String SCHEDULED_ID = "SELECT id, topic FROM rowlock.scheduled WHERE id = ?::text";
 
@@ -89,7 +87,7 @@ final class OutboxQueries {
 
             @Nullable ShownBytes value) {}
 
-    private interface Sql<I, T> {
+    interface Sql<I, T> {
         T apply(I input) throws SQLException;
     }
 
@@ -142,11 +140,8 @@ final class OutboxQueries {
     /** Returns one column. A database with older SQL has no scheduled records, and no id has a NUL. */
     private static List<String> findScheduled(Call call, Connection connection, @Nullable String id, String column)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(HAS_SCHEDULED);
-                ResultSet table = statement.executeQuery()) {
-            if (!table.next() || (id != null && id.indexOf('\0') >= 0)) {
-                return List.of();
-            }
+        if (!hasTable(connection, "scheduled") || (id != null && id.indexOf('\0') >= 0)) {
+            return List.of();
         }
         return id == null
                 ? visibleRows(call, connection, SCHEDULED_IDS, row -> row.getString(column), SCHEDULED_MAX)
@@ -198,13 +193,7 @@ final class OutboxQueries {
                 return false;
             }
             call.require(AclOperation.WRITE, topics.get(0));
-            try (PreparedStatement statement = connection.prepareStatement(sql)) {
-                statement.setQueryTimeout(TIMEOUT_SECONDS);
-                statement.setLong(1, id);
-                try (ResultSet result = statement.executeQuery()) {
-                    return result.next() && result.getBoolean(1);
-                }
-            }
+            return test(connection, sql, id);
         });
         if (!existed) {
             throw new HttpProblem(404, "The outbox " + call.name("outbox") + " has no parked row " + id + ".");
@@ -216,6 +205,21 @@ final class OutboxQueries {
                 outcome,
                 Long.toString(id),
                 call.name("outbox"));
+    }
+
+    static boolean hasTable(Connection connection, String name) throws SQLException {
+        return test(connection, "SELECT pg_catalog.to_regclass(?::text) IS NOT NULL", "rowlock." + name);
+    }
+
+    /** Runs a statement that returns one boolean. */
+    static boolean test(Connection connection, String sql, Object parameter) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            statement.setQueryTimeout(TIMEOUT_SECONDS);
+            statement.setObject(1, parameter);
+            try (ResultSet result = statement.executeQuery()) {
+                return result.next() && result.getBoolean(1);
+            }
+        }
     }
 
     private static ParkedRow parkedRow(Call call, ResultSet row) throws SQLException {
@@ -230,7 +234,7 @@ final class OutboxQueries {
                 content(call, row));
     }
 
-    private static @Nullable RowContent content(Call call, ResultSet row) throws SQLException {
+    static @Nullable RowContent content(Call call, ResultSet row) throws SQLException {
         return call.may(AclOperation.READ, row.getString("topic"))
                 ? new RowContent(bytes(row, "key"), bytes(row, "value"))
                 : null;
@@ -241,7 +245,7 @@ final class OutboxQueries {
         return start == null ? null : ShownBytes.of(start, row.getLong(column + "_size"), CONTENT_BYTES);
     }
 
-    private static <T> List<T> visibleRows(
+    static <T> List<T> visibleRows(
             Call call, Connection connection, String sql, Sql<ResultSet, T> reader, Object... parameters)
             throws SQLException {
         Map<String, Boolean> visible = new HashMap<>();
@@ -263,7 +267,7 @@ final class OutboxQueries {
         }
     }
 
-    private <T> T use(Call call, Sql<Connection, T> work) {
+    <T> T use(Call call, Sql<Connection, T> work) {
         call.requireDescribeCluster();
         String name = call.name("outbox");
         OutboxDatabase database = databases.get(name);

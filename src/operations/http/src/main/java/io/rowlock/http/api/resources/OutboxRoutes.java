@@ -28,6 +28,7 @@ public final class OutboxRoutes {
             BrokerMetrics.OUTBOX_PARKED);
 
     private static final Parameter<Long> ROW = Parameter.offset("row", "The id of a parked row.");
+    private static final Parameter<Long> RECORD = Parameter.offset("record", "The id of a record in an inbox.");
 
     private static final Parameter<String> WANTED_ID = Parameter.text("id", "Only the record with this id.");
     private static final Parameter<String> ID = Parameter.requiredText("id", "The id of a scheduled record.");
@@ -95,6 +96,30 @@ public final class OutboxRoutes {
                 .returnsNothing(
                         "The record is never delivered.",
                         call -> queries.cancel(call, call.parameters().get(ID)));
+        registerInboxes(api, new InboxQueries(queries), rights);
+    }
+
+    private static void registerInboxes(OperationGroup api, InboxQueries queries, String rights) {
+        api.get(
+                        "/outboxes/{outbox}/inbox-keys",
+                        "listInboxKeys",
+                        "List the waiting and held keys of the database's inboxes")
+                .description(rights + " Covers the first 100,000 keys.")
+                .parameters(Parameters.PAGED)
+                .returnsPage(InboxQueries.InboxKey.class, "by id", queries::failedKeys);
+        String changeRights = "Needs Alter on the cluster, and Read on the inbox's topic.";
+        api.post("/outboxes/{outbox}/inbox-keys/{record}/retry", "retryInboxRecord", "Retry the failed record of a key")
+                .description(changeRights)
+                .parameters(RECORD)
+                .returnsNothing(
+                        "The record is due, with all its attempts.",
+                        call -> queries.retry(call, call.parameters().get(RECORD)));
+        api.delete("/outboxes/{outbox}/inbox-keys/{record}", "discardInboxRecord", "Delete the failed record of a key")
+                .description(changeRights)
+                .parameters(RECORD)
+                .returnsNothing(
+                        "The key continues with its next record.",
+                        call -> queries.discard(call, call.parameters().get(RECORD)));
     }
 
     private static PartialPage<OutboxStatus> list(Call call, NodeStats stats) {

@@ -1,0 +1,272 @@
+package io.rowlock.systemtest.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.client.ClientConfig;
+import io.rowlock.client.RowlockClient;
+import io.rowlock.client.admin.BrokerAddress;
+import io.rowlock.protocol.message.DescribeProblemsRequest;
+import io.rowlock.protocol.message.DescribeProblemsResponse;
+import io.rowlock.sql.InstallScript;
+import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.testkit.wait.Wait;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the SQL of inboxes, and their sink. Each inbox has the name of its topic. */
+class InboxTest extends TableFixture {
+
+    private void open(String name, String settings, String... records) {
+        createTopic(name, 1);
+        shop.run("SELECT rowlock.open_inbox('%1$s', '%1$s'%2$s)".formatted(name, settings));
+        send(name, 0, 1, records);
+        awaitInbox(name, "records", Integer.toString(records.length));
+    }
+
+    private void awaitInbox(String name, String columns, String expected) {
+        shop.await(
+                "SELECT concat_ws(' ', " + columns + ") FROM rowlock.v_inboxes WHERE name = '" + name + "'", expected);
+    }
+
+    /** Selects from the first record of each key. */
+    private List<String> keys(String name, String columns) throws SQLException {
+        return shop.query("SELECT concat_ws(' ', " + columns + ") FROM rowlock.v_inbox_keys WHERE inbox = '" + name
+                + "' ORDER BY id");
+    }
+
+    private Connection worker() throws SQLException {
+        Connection connection = shop.application().connect();
+        connection.setAutoCommit(false);
+        return connection;
+    }
+
+    private static String take(Connection worker, String name) throws SQLException {
+        return first(worker, "SELECT encode(key || value, 'escape') FROM rowlock.take('" + name + "')");
+    }
+
+    private static String first(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(sql)) {
+            return row.next() ? row.getString(1) : "none";
+        }
+    }
+
+    private void awaitTaken(String name, String expected) {
+        assertThat(Wait.await("a record is due")
+                        .until(
+                                () -> shop.query(
+                                        "SELECT encode(key || value, 'escape') FROM rowlock.take('" + name + "')"),
+                                rows -> !rows.isEmpty()))
+                .containsExactly(expected);
+    }
+
+    @Test
+    void anOpenTransactionDelaysOnlyItsKey() throws SQLException {
+        open("ordered", "", "a=1", "a=2", "b=1");
+        try (Connection one = worker();
+                Connection two = worker();
+                Connection three = worker()) {
+            assertThat(take(one, "ordered")).isEqualTo("a1");
+            assertThat(take(two, "ordered")).isEqualTo("b1");
+            send("ordered", 0, 1, "a=3", "b=2", "c=1");
+            awaitInbox("ordered", "records", "6");
+            awaitTaken("ordered", "c1");
+            assertThat(take(three, "ordered")).isEqualTo("none");
+            two.commit();
+            awaitTaken("ordered", "b2");
+            one.rollback();
+            assertThat(Wait.await("the record returns")
+                            .until(() -> take(three, "ordered"), taken -> !taken.equals("none")))
+                    .isEqualTo("a1");
+            three.commit();
+        }
+        awaitTaken("ordered", "a2");
+        awaitTaken("ordered", "a3");
+    }
+
+    @Test
+    void anOldSnapshotCannotStrandTheNextRecord() throws SQLException {
+        open("snapshot", "", "a=1");
+        try (Connection worker = worker()) {
+            worker.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+            first(worker, "SELECT 1");
+            send("snapshot", 0, 1, "a=2");
+            awaitInbox("snapshot", "records", "2");
+            assertThatThrownBy(() -> take(worker, "snapshot")).hasMessageContaining("could not serialize");
+        }
+        awaitTaken("snapshot", "a1");
+        awaitTaken("snapshot", "a2");
+    }
+
+    @Test
+    void recordsWithoutAKeyAreUnorderedAndBytesStayBytes() throws SQLException {
+        open("bytes", "");
+        shop.run("SELECT rowlock.produce_many('bytes', NULL::bytea[], ARRAY['\\x00ff', NULL]::bytea[])");
+        awaitInbox("bytes", "records", "2");
+        String take = "SELECT concat(key, '=', value) FROM rowlock.take('bytes')";
+        try (Connection one = worker();
+                Connection two = worker()) {
+            assertThat(List.of(first(one, take), first(two, take))).containsExactlyInAnyOrder("=\\x00ff", "=");
+        }
+    }
+
+    @Test
+    void aFailingKeyWaitsAndIsThenHeldForAnOperator() throws SQLException {
+        open("held", ", 3, '2 min'", "a=1", "a=2");
+        assertThat(keys("held", "rowlock.retry(id, NULL, 'first'), rowlock.retry(id, NULL, 'second')"))
+                .containsExactly("waiting waiting");
+        assertThat(
+                        keys(
+                                "held",
+                                "state, records, due > now() + '3 min', rowlock.retry(id + 1), rowlock.discard_inbox_record(id + 1)"))
+                .containsExactly("waiting 2 t gone f");
+        awaitProblem(
+                "inbox-keys-waiting The inbox held in database shop retries 1 key. .*key \"a\" .*attempt 2.: second");
+        assertThat(keys("held", "rowlock.retry(id, '0', 'third')")).containsExactly("held");
+        awaitProblem("inbox-keys-held The inbox held .*: third");
+        assertThat(shop.query("SELECT id FROM rowlock.take('held')")).isEmpty();
+
+        assertThat(keys("held", "rowlock.retry_inbox_record(id)")).containsExactly("t");
+        awaitTaken("held", "a1");
+        shop.own("UPDATE rowlock.inbox_record SET due = due - interval '1 h' WHERE id = "
+                + keys("held", "id").get(0));
+        awaitProblem("inbox-stalled The inbox held .*");
+    }
+
+    @Test
+    void theLastAttemptMakesADeadLetter() throws SQLException {
+        open("letters", "");
+        open("dead", ", 1, dead_letter_topic => 'letters'", "a=1", "a=2");
+        assertThat(keys("dead", "rowlock.retry(id, NULL, 'bad'), rowlock.retry(id)"))
+                .containsExactly("dead-letter gone");
+
+        awaitTaken("dead", "a2");
+        shop.await(
+                "SELECT encode(key || value || header_values[1] || header_values[2], 'escape') FROM rowlock.take('letters'), rowlock.outbox_headers(headers)",
+                "a1\\000bad");
+    }
+
+    @Test
+    void onlyOneWorkerTakesAReservedRecord() throws SQLException {
+        open("reserved", "", "a=1");
+        String reserve = "SELECT last_error IS NULL FROM rowlock.inbox_reserve('reserved')";
+        assertThat(shop.query(reserve)).containsExactly("t");
+        shop.own("UPDATE rowlock.inbox_record SET due = now() WHERE is_reserved");
+        assertThat(shop.query(reserve)).containsExactly("f");
+
+        assertThat(keys(
+                        "reserved",
+                        "%1$s 7, 0), %1$s 0, 1), %1$s 0, 0), %1$s 0, 0)"
+                                .formatted("rowlock.inbox_take_reserved(id, 0,")))
+                .containsExactly("f f t f");
+    }
+
+    @Test
+    void aFullInboxIsAProblemAndKeepsItsLag() throws SQLException {
+        open("full", "");
+        shop.run(
+                "SELECT rowlock.produce_many('full', array_agg('a'::text), array_agg(n::text)) FROM generate_series(1, 10001) AS n");
+        awaitProblem("inbox-full The inbox full .*10000 records.*");
+        send("full", 0, 1, "b=1");
+        awaitInbox("full", "records, lag", "10000 2");
+
+        awaitTaken("full", "a1");
+        awaitInbox("full", "records, lag", "10000 1");
+        shop.run("SELECT rowlock.drop_inbox('full')");
+    }
+
+    @Test
+    void aClosedInboxContinuesAtItsPosition() throws SQLException {
+        open("closed", "", "a=1");
+        shop.run("SELECT rowlock.close_inbox('closed')");
+        awaitTaken("closed", "a1");
+        send("closed", 0, 1, "a=2");
+        awaitInbox("closed", "is_open, next_offsets", "f {\"0\": 1}");
+        shop.own(InstallScript.text());
+        shop.run("SELECT rowlock.open_inbox('closed', 'closed', start_offsets => '{0}')");
+        awaitTaken("closed", "a2");
+    }
+
+    @Test
+    void aRoleTakesOnlyFromGrantedInboxes() throws SQLException {
+        open("private", "", "a=1");
+        OutboxDatabase other = OutboxDatabase.withApplication(postgres.access(), shop.owner(), "other");
+        String id = keys("private", "id").get(0);
+        List<String> work = List.of(
+                "open_inbox('private', 'private')",
+                "inbox_reserve('private')",
+                "inbox_take_reserved(" + id + ", 0, 1, 0)",
+                "retry(" + id + ", '0')",
+                "take('private')");
+        assertDenied(other, work);
+
+        shop.run("SELECT rowlock.grant_inbox('private', 'other')");
+        assertDenied(
+                other,
+                List.of(
+                        "open_inbox('private', 'private', 1)",
+                        "close_inbox('private')",
+                        "drop_inbox('private')",
+                        "grant_inbox('private', 'shop')",
+                        "revoke_inbox('private', 'other')",
+                        "retry_inbox_record(" + id + ")",
+                        "discard_inbox_record(" + id + ")",
+                        "inbox_remove(" + id + ")"));
+        work.forEach(call -> other.run("SELECT rowlock." + call));
+        other.run("SELECT rowlock.close_intake('inbox private')");
+        awaitInbox("private", "is_open, records", "t 0");
+
+        shop.run("SELECT rowlock.revoke_inbox('private', 'other')");
+        assertDenied(other, List.of("take('private')"));
+    }
+
+    private static void assertDenied(OutboxDatabase role, List<String> calls) {
+        calls.forEach(call -> assertThatThrownBy(() -> role.run("SELECT rowlock." + call), "%s", call)
+                .hasMessageStartingWith("42501"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            open_inbox('', 't')                                | 1 to 500 bytes
+            open_inbox('i', 'a b')                             | Topic name 'a b' is invalid
+            open_inbox('i', 't', 0)                            | max_attempts is '0'
+            open_inbox('i', 't', backoff => NULL)              | backoff is NULL
+            open_inbox('i', 't', dead_letter_topic => 't')     | must differ
+            open_inbox('i', 't', start_offsets => '{-1}')      | an offset from 0
+            open_inbox('i', 't'), rowlock.open_inbox('i', 'u') | already exists
+            take('i')                                          | does not exist
+            retry(1, '-1 s')                                   | pass 0 to 30 days
+            """)
+    void anInvalidCallSaysWhy(String call, String message) {
+        assertThatThrownBy(() -> shop.run("SELECT rowlock." + call)).hasMessageContaining(message);
+    }
+
+    private void awaitProblem(String pattern) {
+        Vertx vertx = Vertx.vertx();
+        RowlockClient client = RowlockClient.create(vertx, ClientConfig.of(broker.bootstrapServers()));
+        try {
+            Uni<DescribeProblemsResponse> doctor = client.admin()
+                    .send(
+                            new BrokerAddress("127.0.0.1", broker.port()),
+                            new DescribeProblemsRequest(),
+                            DescribeProblemsResponse.class);
+            Wait.await(pattern)
+                    .untilAsserted(
+                            () -> assertThat(doctor.await().atMost(Wait.TIMEOUT).problems())
+                                    .map(each -> each.kind() + " " + each.message())
+                                    .anyMatch(line -> line.matches(pattern)));
+        } finally {
+            client.close().await().atMost(Wait.TIMEOUT);
+            Wait.result(vertx.close().toCompletionStage());
+        }
+    }
+}
