@@ -36,6 +36,12 @@ public class Handlers {
         return store("orders", value).replaceWith(value);
     }
 
+    @Incoming("keyed")
+    @Outgoing("handled")
+    Uni<String> keyed(String value) {
+        return store("keyed", value).replaceWith(value);
+    }
+
     @Incoming("letters")
     Uni<Void> letter(String value) {
         return Panache.withTransaction(() -> notes.send(new Note(value)).chain(() -> store("letters", value)));

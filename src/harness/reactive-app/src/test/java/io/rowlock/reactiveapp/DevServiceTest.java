@@ -19,6 +19,7 @@ import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.hibernate.reactive.mutiny.Mutiny;
@@ -69,6 +70,16 @@ class DevServiceTest {
         assertThat(companion.awaitRecords("notes", 3, Note.class))
                 .extracting(record -> Objects.requireNonNull(record.value()).text())
                 .containsExactly("managed", "stateless", "scheduled");
+    }
+
+    @Test
+    void anInboxRetriesEachFailedRecord() {
+        String[] values = {"exception", "rollback", "recovered", "b"};
+        Stream.of(values).forEach(value -> companion.send("keyed", value));
+
+        assertThat(companion.awaitRecords("handled", values.length, String.class))
+                .extracting(ConsumerRecord::value)
+                .containsExactlyInAnyOrder(values);
     }
 
     private Uni<Void> send(String text) {

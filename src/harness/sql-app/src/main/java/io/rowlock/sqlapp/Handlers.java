@@ -118,6 +118,12 @@ public class Handlers {
         storeInCluster("delayed", value);
     }
 
+    @Incoming("keyed")
+    @Transactional
+    void keyed(String value) throws IOException, SQLException {
+        storeInCluster("keyed", value);
+    }
+
     private void store(String channel, String value) throws IOException {
         Entry.store(channel, value);
         failOnRequest(channel, value);

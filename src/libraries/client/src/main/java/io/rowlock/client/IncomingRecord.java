@@ -91,7 +91,7 @@ public final class IncomingRecord {
         return headers;
     }
 
-    /** Returns how often a share group has acquired the record, including this time. Always 1 outside a share group. */
+    /** Returns how often a share group has acquired the record, including this time. For an inbox, it is the number of the attempt, and otherwise 1. */
     public int deliveryCount() {
         return deliveryCount;
     }

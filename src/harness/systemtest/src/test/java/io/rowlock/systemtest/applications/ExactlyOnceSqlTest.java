@@ -81,11 +81,13 @@ class ExactlyOnceSqlTest {
                                 "clustered",
                                 "delayed",
                                 "deadlines",
+                                "keyed",
                                 "sums")
                         .stream()
                         .map(name -> new NewTopic(name, 4, (short) 1))
                         .toList())
                 .all());
+        send("keyed", 0, "before the inbox");
         app = startApp();
     }
 
@@ -357,6 +359,35 @@ class ExactlyOnceSqlTest {
                             .mapToObj(i -> prefix + i)
                             .toList());
         }
+    }
+
+    @Test
+    @SafetyTier
+    void anInboxRunsKeysInParallelAndEachInOrder() throws SQLException {
+        OutboxDatabase database = new OutboxDatabase(cluster, cluster);
+        database.await("SELECT name FROM rowlock.v_inboxes", "keyed/keyed");
+        try (Connection blocker = cluster.connect();
+                Statement statement = blocker.createStatement()) {
+            statement.execute("BEGIN; LOCK public.entry");
+            query(
+                    cluster,
+                    "SELECT rowlock.produce_many('keyed', '{a,a,a,a,b}'::text[], '{flaky,poison,rollback,z,other}'::text[], NULL, '{0,0,0,0,0}')");
+            database.await(
+                    "SELECT count(*) FROM pg_locks WHERE relation = 'public.entry'::regclass AND NOT granted", "2");
+        }
+
+        database.await("SELECT records FROM rowlock.v_inboxes", "0");
+        assertThat(entries(cluster, "keyed", ""))
+                .containsOnlyOnce("other")
+                .filteredOn(value -> !value.equals("other"))
+                .containsExactly("flaky", "rollback", "z");
+        database.awaitEmpty();
+        assertThat(Clients.readAll(node, Clients.partitions("dead-letter-topic-keyed", 4), Map.of()))
+                .map(letter -> new String(
+                        letter.headers().lastHeader("dead-letter-reason").value(), UTF_8))
+                .singleElement()
+                .asString()
+                .startsWith("java.lang.IllegalArgumentException: poison");
     }
 
     private void reset(String group, int partition, long offset) {

@@ -35,6 +35,13 @@ final class GuaranteeLog {
         }
     }
 
+    static void inbox(ConnectorAttributesIncomingConfiguration config) {
+        LOG.log(
+                System.Logger.Level.INFO,
+                "Channel {0} is exactly-once: each database transaction takes a record from its inbox",
+                config.getChannel());
+    }
+
     /** The standard's default for a method that turns payloads into a stream. */
     static boolean acknowledgesEarly(Method method) {
         Acknowledgment ack = method.getAnnotation(Acknowledgment.class);

@@ -14,6 +14,7 @@ import io.rowlock.connector.config.GroupAttributeCheck;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.converter.EarlyConversion;
+import io.rowlock.connector.inbox.InboxChannel;
 import io.rowlock.connector.incoming.Broadcast;
 import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.IncomingChannel;
@@ -110,21 +111,30 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                 resolved.attributes(),
                 IncomingChannel.configuredGroup(settings).isPresent());
         boolean addsSmallRyeMetadata = migration.addsSmallRyeMetadata(settings.getChannel());
-        Inbound channel = new GroupAttributes(resolved.attributes()).isQueue()
-                ? new QueueChannel(vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata)
-                : new IncomingChannel(
-                        vertx(),
-                        settings,
-                        resolved.attributes(),
-                        telemetry(),
-                        beans,
-                        addsSmallRyeMetadata,
-                        exactlyOnce);
+        GroupAttributes group = new GroupAttributes(resolved.attributes());
+        Inbound channel;
+        if (exactlyOnce != null && group.isInbox()) {
+            channel = new InboxChannel(
+                    vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata, exactlyOnce);
+            GuaranteeLog.inbox(settings);
+        } else {
+            channel = group.isQueue()
+                    ? new QueueChannel(
+                            vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata)
+                    : new IncomingChannel(
+                            vertx(),
+                            settings,
+                            resolved.attributes(),
+                            telemetry(),
+                            beans,
+                            addsSmallRyeMetadata,
+                            exactlyOnce);
+            GuaranteeLog.incoming(
+                    settings,
+                    sql.feedsOutbox(settings.getChannel()),
+                    new ChannelSignatures(beanManager).downstreamMethods(settings.getChannel()));
+        }
         incoming.add(channel);
-        GuaranteeLog.incoming(
-                settings,
-                sql.feedsOutbox(settings.getChannel()),
-                new ChannelSignatures(beanManager).downstreamMethods(settings.getChannel()));
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
                 ? channel.messages().invoke(SqlMethods::bind)
                 : channel.messages();

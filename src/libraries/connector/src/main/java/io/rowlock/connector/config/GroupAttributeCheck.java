@@ -17,7 +17,7 @@ public final class GroupAttributeCheck {
     private record Conflict(String names, boolean isEssential, String reason) {}
 
     private static final List<Conflict> WITH_QUEUE = List.of(
-            new Conflict("exactly-once", true, "a queue delivers at least once. Use a consumer group"),
+            new Conflict("exactly-once|inbox", true, "a queue delivers at least once. Use a consumer group"),
             new Conflict("ordered", true, "a queue has no order. Use a consumer group"),
             new Conflict(
                     "ordered\\..*", false, "a queue has no order. max.poll.records limits the messages in process"),
@@ -50,6 +50,15 @@ public final class GroupAttributeCheck {
     private static final List<Conflict> WITHOUT_QUEUE = List.of(
             new Conflict("share-group\\.(?!enabled).*", false, "the channel is not a queue. Set share-group=true"));
 
+    private static final List<Conflict> WITH_INBOX = List.of(
+            new Conflict("batch", true, "a worker of an inbox takes one record at a time"),
+            new Conflict("pattern|topics", true, "an inbox has one topic. Set topic"),
+            new Conflict("ordered(\\..*)?", true, "an inbox orders by key. concurrency sets the number of workers"),
+            new Conflict("consumer-rebalance-listener\\.name", false, "the workers of an inbox own no partitions"));
+
+    private static final List<Conflict> WITHOUT_INBOX =
+            List.of(new Conflict("inbox\\..*", false, "the channel has no inbox. Set inbox=true"));
+
     private static final List<Conflict> WITH_CLASSIC = List.of(new Conflict(
             "group\\.remote\\.assignor",
             false,
@@ -72,6 +81,7 @@ public final class GroupAttributeCheck {
     public static void check(String channel, Collection<Attribute> effective, String defaultProtocol) {
         GroupAttributes group =
                 new GroupAttributes(effective.stream().collect(Collectors.toMap(Attribute::name, Attribute::value)));
+        reject(channel, effective, group.isInbox() ? WITH_INBOX : WITHOUT_INBOX);
         if (group.isQueue()) {
             reject(channel, effective, WITH_QUEUE);
         } else {

@@ -3,6 +3,7 @@ package io.rowlock.connector.config;
 import static io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction.INCOMING;
 
 import io.rowlock.client.GroupProtocol;
+import io.rowlock.positions.Inbox;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +25,27 @@ import java.util.Optional;
         direction = INCOMING,
         description =
                 "The broker's assignor for the consumer protocol: `uniform` or `range`. Defaults to the broker's first one")
+@ConnectorAttribute(
+        name = GroupAttributes.INBOX,
+        type = "boolean",
+        direction = INCOMING,
+        defaultValue = "false",
+        description =
+                "Whether the channel's transactional method takes its records from an [inbox](../develop/inbox.md): exactly once, and in the order of each key. `concurrency` sets the number of workers. Needs the Quarkus extension")
+@ConnectorAttribute(
+        name = Inbox.MAX_ATTEMPTS,
+        type = "int",
+        direction = INCOMING,
+        defaultValue = Inbox.MAX_ATTEMPTS_DEFAULT,
+        description =
+                "The attempts after which a record of an inbox holds its key, or becomes a dead letter with `failure-strategy=dead-letter-queue`")
+@ConnectorAttribute(
+        name = Inbox.BACKOFF,
+        type = "int",
+        direction = INCOMING,
+        defaultValue = Inbox.BACKOFF_DEFAULT,
+        description =
+                "The delay after the first failure of a record of an inbox, at most 1 day. It doubles up to 5 minutes")
 @ConnectorAttribute(
         name = GroupAttributes.QUEUE,
         type = "boolean",
@@ -64,6 +86,7 @@ public record GroupAttributes(Map<String, String> attributes) {
 
     static final String PROTOCOL = "group.protocol";
     static final String ASSIGNOR = "group.remote.assignor";
+    static final String INBOX = "inbox";
     static final String QUEUE = "share-group";
     static final String QUEUE_ALIAS = "share-group.enabled";
 
@@ -77,10 +100,18 @@ public record GroupAttributes(Map<String, String> attributes) {
 
     /** @throws IllegalArgumentException if the value is not a boolean */
     public boolean isQueue() {
-        String value = get(QUEUE_ALIAS).or(() -> get(QUEUE)).orElse("false");
+        return isOn(QUEUE, get(QUEUE_ALIAS).or(() -> get(QUEUE)).orElse("false"));
+    }
+
+    /** @throws IllegalArgumentException if the value is not a boolean */
+    public boolean isInbox() {
+        return isOn(INBOX, get(INBOX).orElse("false"));
+    }
+
+    private static boolean isOn(String name, String value) {
         if (!value.matches("(?i)true|false")) {
             throw new IllegalArgumentException(
-                    QUEUE + " must be true or false, not " + value + ". To name the group, set group.id");
+                    name + " must be true or false, not " + value + ". To name the group, set group.id");
         }
         return Boolean.parseBoolean(value);
     }

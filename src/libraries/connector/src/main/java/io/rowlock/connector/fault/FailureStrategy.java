@@ -86,10 +86,14 @@ public interface FailureStrategy extends FailureHandler {
         };
     }
 
+    static String deadLetterTopic(ConnectorAttributesIncomingConfiguration config) {
+        return config.getDeadLetterQueueTopic()
+                .orElse("dead-letter-topic-" + TopicSelection.baseChannelName(config.getChannel()));
+    }
+
     private static FailureStrategy deadLetters(
             ConnectorAttributesIncomingConfiguration config, FailedRecordWriter records) {
-        String topic = config.getDeadLetterQueueTopic()
-                .orElse("dead-letter-topic-" + TopicSelection.baseChannelName(config.getChannel()));
+        String topic = deadLetterTopic(config);
         return new FailureStrategy() {
             @Override
             public Uni<Void> handle(IncomingRecord record, Throwable reason, Metadata metadata) {

@@ -5,7 +5,7 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import org.eclipse.microprofile.reactive.messaging.Message;
 
-/** An incoming channel, of a consumer group or of a share group. */
+/** An incoming channel, of a consumer group, a share group or an inbox. */
 public interface Inbound {
 
     /** Returns the channel's messages, for one subscriber. Consumption starts on subscription. The stream never completes. */

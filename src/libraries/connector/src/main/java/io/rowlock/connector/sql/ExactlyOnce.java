@@ -29,6 +29,10 @@ public final class ExactlyOnce {
         this.repeatsFailures = failureStrategy.equals(RETRY);
     }
 
+    public Database database() {
+        return database;
+    }
+
     public String failureStrategy() {
         return failureStrategy;
     }

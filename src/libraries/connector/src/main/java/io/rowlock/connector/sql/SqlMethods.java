@@ -78,7 +78,7 @@ public final class SqlMethods {
                 .map(outboxes::get)
                 .filter(Objects::nonNull)
                 .toList();
-        if (ClaimAttempt.claims(message).isEmpty() && writers.isEmpty()) {
+        if (!ClaimAttempt.isNeeded(message) && writers.isEmpty()) {
             return body.call();
         }
         Callable<@Nullable Object> attempt = () -> attempt(runtime, message, writers, body);

@@ -4,6 +4,7 @@ import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.MethodChannels;
 import io.rowlock.connector.config.TopicSelection;
 import io.smallrye.mutiny.Uni;
@@ -71,7 +72,7 @@ public final class SqlModes {
     /** Returns null for a channel that is not exactly-once. */
     public @Nullable ExactlyOnce exactlyOnce(
             ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes, boolean hasGroup) {
-        if (!config.getExactlyOnce()) {
+        if (!config.getExactlyOnce() && !new GroupAttributes(attributes).isInbox()) {
             return null;
         }
         Rules rules = new Rules("Channel " + config.getChannel() + " cannot be exactly-once: ");

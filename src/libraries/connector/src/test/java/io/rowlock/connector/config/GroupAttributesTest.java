@@ -55,6 +55,10 @@ class GroupAttributesTest {
             share-group.failure-acknowledgement-type=reject| acks=1            | the channel is not a queue
             group.protocol=consumer session.timeout.ms=9000| acks=1            | consumer.session.timeout.ms
             group.remote.assignor=range                    | acks=1            | Set group.protocol=consumer
+            inbox=true batch=true                          | acks=1            | one record at a time
+            inbox=true topics=a,b                          | acks=1            | an inbox has one topic
+            inbox=true share-group=true                    | acks=1            | a queue delivers at least once
+            inbox.max-attempts=3                           | acks=1            | Set inbox=true
             group.protocol=streams                         | acks=1            | must be classic, consumer or auto
             """)
     void aConflictFailsWithItsReason(String own, String inherited, String message) {

@@ -22,6 +22,10 @@ final class ServerRules {
         String channel = ChannelConfig.nameOf(config);
         List<Method> methods = signatures.incomingMethods(channel);
         checkSql(config, "exactly-once", methods);
+        if (ChannelConfig.isOn(config, "inbox")) {
+            throw new IllegalArgumentException(
+                    "Channel " + channel + ": inbox=true needs Quarkus. Call rowlock.take in your transaction");
+        }
         checkTypes(channel, signatures.consumedTypes(channel));
         if (config.getOptionalValue("checkpoint.state-store", String.class)
                 .filter("database"::equals)

@@ -18,13 +18,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
-import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.listener.BatchListenerFailedException;
 import org.springframework.kafka.listener.DelegatingMessageListener;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
@@ -32,7 +32,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Starts the transaction that a listener's method joins, and advances the positions in it. The method sees only new records. */
-final class ExactlyOnceListener implements InvocationHandler {
+final class ExactlyOnceListener {
 
     private static final Log LOG = LogFactory.getLog(ExactlyOnceListener.class);
 
@@ -47,27 +47,25 @@ final class ExactlyOnceListener implements InvocationHandler {
         this.splitsBatches = splitsBatches;
     }
 
-    /** The container decides by a listener's interfaces how it calls it, so the result has the same ones. */
     static Object around(Object listener, PositionStore store, boolean splitsBatches) {
-        Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
-        interfaces.add(DelegatingMessageListener.class);
-        return Proxy.newProxyInstance(
-                listener.getClass().getClassLoader(),
-                interfaces.toArray(Class<?>[]::new),
-                new ExactlyOnceListener(listener, store, splitsBatches));
+        return proxy(listener, new ExactlyOnceListener(listener, store, splitsBatches)::deliver);
     }
 
-    @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
-        return switch (method.getName()) {
+    /** The container decides by a listener's interfaces how it calls it, so the result has the same ones. */
+    static Object proxy(Object listener, BiConsumer<Method, Object[]> onMessage) {
+        Set<Class<?>> interfaces = new LinkedHashSet<>(ClassUtils.getAllInterfacesAsSet(listener));
+        interfaces.add(DelegatingMessageListener.class);
+        InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "getDelegate" -> listener;
             case "isAsyncReplies" -> false;
             case "onMessage" -> {
-                deliver(method, arguments);
+                onMessage.accept(method, arguments);
                 yield null;
             }
             default -> ReflectionUtils.invokeMethod(method, listener, arguments);
         };
+        return Proxy.newProxyInstance(
+                listener.getClass().getClassLoader(), interfaces.toArray(Class<?>[]::new), handler);
     }
 
     /** @param arguments the record or batch, the acknowledgment, and the consumer */
@@ -201,7 +199,7 @@ final class ExactlyOnceListener implements InvocationHandler {
         return record.leaderEpoch().orElse(-1);
     }
 
-    private static boolean isConnectionLoss(Throwable failure) {
+    static boolean isConnectionLoss(Throwable failure) {
         return causes(failure)
                 .anyMatch(cause -> cause instanceof SQLException sql
                         && sql.getSQLState() != null

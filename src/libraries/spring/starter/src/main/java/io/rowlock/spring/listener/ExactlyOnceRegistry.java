@@ -16,9 +16,10 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
-/** Gives the container of each transactional listener a {@link PositionedConsumer} and an {@link ExactlyOnceListener}. */
+/** Gives the container of each transactional listener a {@link PositionedConsumer} and an {@link ExactlyOnceListener}, or an {@link InboxListener}. */
 public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
 
     private final BeanFactory beans;
@@ -34,7 +35,12 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
             KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory) {
         ListenerMethods methods = ListenerMethods.of(endpoint);
         TransactionAttribute transaction = ListenerMethods.isSwitchedOff(endpoint) ? null : methods.transaction();
+        boolean hasInbox = InboxListener.isWanted(endpoint);
         if (transaction == null) {
+            Assert.state(
+                    !hasInbox,
+                    () -> "Listener " + endpoint.getId() + " has an inbox, so it needs @Transactional, without "
+                            + ListenerMethods.SWITCH + "=false");
             MessageListenerContainer plain = super.createListenerContainer(endpoint, factory);
             guarantees.atLeastOnce(endpoint, methods, plain);
             return plain;
@@ -44,7 +50,13 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         }
         PositionStore store = new PositionStore(
                 beans.getBean(DataSource.class), new TransactionTemplate(manager(transaction), transaction));
-        AbstractMessageListenerContainer<?, ?> container = createWithPositions(endpoint, containers, store);
+        InboxListener inbox = hasInbox ? new InboxListener(store) : null;
+        AbstractMessageListenerContainer<?, ?> container = createWrapped(
+                endpoint,
+                containers,
+                inbox == null
+                        ? (consumers, consumer, settings) -> new PositionedConsumer<>(consumer, store, settings)
+                        : inbox::consumer);
         ContainerProperties properties = container.getContainerProperties();
         methods.checkContainer(container, Boolean.TRUE.equals(endpoint.getBatchListener()));
         store.checkIfReachable(methods);
@@ -59,6 +71,11 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         // This would keep records across a rewind. An error handler could then seek behind one, beyond the position.
         properties.setPauseImmediate(false);
         properties.setAssignmentCommitOption(ContainerProperties.AssignmentCommitOption.NEVER);
+        if (inbox != null) {
+            inbox.install(container, methods);
+            guarantees.inbox(endpoint, methods);
+            return container;
+        }
         // The default handler never gives up on a record, so it can retry a batch as a whole.
         boolean hasOwnHandler = container.getCommonErrorHandler() != null;
         properties.setMessageListener(ExactlyOnceListener.around(
@@ -81,12 +98,12 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
      * A container keeps the consumer factory that its container factory had when it was created. Other listeners share that container
      * factory, so it gets its own consumer factory back. The registry creates one container at a time.
      */
-    private <K, V> AbstractMessageListenerContainer<?, ?> createWithPositions(
+    private <K, V> AbstractMessageListenerContainer<?, ?> createWrapped(
             KafkaListenerEndpoint endpoint,
             AbstractKafkaListenerContainerFactory<?, K, V> containers,
-            PositionStore store) {
+            ConsumerWrapper wrapper) {
         ConsumerFactory<? super K, ? super V> consumers = Objects.requireNonNull(containers.getConsumerFactory());
-        containers.setConsumerFactory(PositionedConsumer.around(consumers, store));
+        containers.setConsumerFactory(wrapper.around(consumers));
         try {
             return (AbstractMessageListenerContainer<?, ?>) super.createListenerContainer(endpoint, containers);
         } finally {

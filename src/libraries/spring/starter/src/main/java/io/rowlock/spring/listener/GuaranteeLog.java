@@ -34,6 +34,10 @@ public final class GuaranteeLog implements BeanPostProcessor {
         LOG.info(name(endpoint, methods) + " is exactly-once: its position commits with its SQL");
     }
 
+    void inbox(KafkaListenerEndpoint endpoint, ListenerMethods methods) {
+        LOG.info(name(endpoint, methods) + " is exactly-once: each transaction takes a record from its inbox");
+    }
+
     void atLeastOnce(KafkaListenerEndpoint endpoint, ListenerMethods methods, MessageListenerContainer container) {
         String name = name(endpoint, methods);
         if (ListenerMethods.isSwitchedOff(endpoint)) {

@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -20,8 +19,6 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
-import org.springframework.kafka.core.ConsumerFactory;
-import org.springframework.util.CollectionUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -38,33 +35,10 @@ final class PositionedConsumer<K, V> implements InvocationHandler {
     /** The partitions that are paused during a poll, because they wait for their position. The container does not see this. */
     private final Set<TopicPartition> held = new HashSet<>();
 
-    private PositionedConsumer(Consumer<K, V> consumer, PositionStore store, Map<String, Object> settings) {
+    PositionedConsumer(Consumer<K, V> consumer, PositionStore store, Map<String, Object> settings) {
         this.consumer = consumer;
         this.topicIds = new TopicIds(consumer, settings);
         this.positions = new GroupPositions(consumer, store, topicIds);
-    }
-
-    @SuppressWarnings("unchecked")
-    static <K, V> ConsumerFactory<K, V> around(ConsumerFactory<K, V> factory, PositionStore store) {
-        return proxy(ConsumerFactory.class, (proxy, method, arguments) -> {
-            Object result = ReflectionUtils.invokeMethod(method, factory, arguments);
-            return result instanceof Consumer<?, ?> created
-                    ? proxy(Consumer.class, new PositionedConsumer<>(created, store, settings(factory, arguments)))
-                    : result;
-        });
-    }
-
-    /** A listener's own properties, which the container passes to {@code createConsumer}, can name another cluster or user. */
-    private static Map<String, Object> settings(ConsumerFactory<?, ?> factory, Object @Nullable [] arguments) {
-        Map<String, Object> settings = new HashMap<>(factory.getConfigurationProperties());
-        if (arguments != null && arguments[arguments.length - 1] instanceof Properties overrides) {
-            CollectionUtils.mergePropertiesIntoMap(overrides, settings);
-        }
-        return settings;
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     static GroupPositions positionsOf(Object consumer) {

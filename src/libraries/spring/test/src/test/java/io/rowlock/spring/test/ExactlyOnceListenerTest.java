@@ -67,6 +67,31 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
+    void runningListenerSwitchesToAnInboxWhichHoldsOnlyTheFailingKey() {
+        for (String each : List.of("1a", "1hides an error", "1z", "2fails twice", "2b")) {
+            kafka.send(new ProducerRecord<>(
+                            "switched", 0, each.substring(0, 1), "switched " + each.substring(1), Listeners.HEADERS))
+                    .join();
+        }
+        container("switched").start();
+        Wait.until("the partition is blocked", () -> Listeners.ATTEMPTS.containsKey("switched hides an error"));
+        container("inbox").start();
+
+        Wait.await("only the held key is left")
+                .untilAsserted(() -> assertThat(jdbc.queryForList(
+                                "SELECT concat_ws(' ', state, attempts, records) FROM rowlock.v_inbox_keys",
+                                String.class))
+                        .containsExactly("held 3 2"));
+        jdbc.execute("SELECT rowlock.discard_inbox_record(id) FROM rowlock.v_inbox_keys");
+        Wait.until(
+                "the inbox is empty",
+                () -> jdbc.queryForList("TABLE rowlock.v_inbox_keys").isEmpty());
+        container("switched").stop();
+        container("inbox").stop();
+        assertEffects("switched", "a", "fails twice", "b", "z");
+    }
+
+    @Test
     void failureInABatchRepeatsTheRecordsBeforeIt() {
         awaitCommitted("batch", 0);
         container("batch").stop();

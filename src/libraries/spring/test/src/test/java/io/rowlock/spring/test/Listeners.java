@@ -1,5 +1,6 @@
 package io.rowlock.spring.test;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.spring.OutboxTemplate;
@@ -10,6 +11,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaHandler;
@@ -23,6 +26,8 @@ import org.springframework.transaction.annotation.Transactional;
  */
 class Listeners {
     static final Map<String, Integer> ATTEMPTS = new ConcurrentHashMap<>();
+    static final List<Header> HEADERS = List.of(
+            new RecordHeader("ä :", new byte[] {0, -1}), new RecordHeader("", new byte[0]), new RecordHeader("", null));
 
     private final JdbcTemplate jdbc;
     private final OutboxTemplate<String, String> outbox;
@@ -45,6 +50,7 @@ class Listeners {
             properties = "allow.auto.create.topics=false",
             autoStartup = "false")
     @KafkaListener(id = "promoted", topics = "promoted", autoStartup = "false")
+    @KafkaListener(id = "switched", topics = "switched", autoStartup = "false")
     @KafkaListener(id = "overtaken", topics = "overtaken")
     @KafkaListener(id = "dead", topics = "dead", containerFactory = "deadLetters")
     @KafkaListener(id = "careless", topics = "careless", containerFactory = "careless")
@@ -84,6 +90,19 @@ class Listeners {
         for (ConsumerRecord<String, String> record : records) {
             one(record.value());
         }
+    }
+
+    @KafkaListener(
+            id = "inbox",
+            groupId = "switched",
+            topics = "switched",
+            concurrency = "2",
+            autoStartup = "false",
+            properties = {"rowlock.inbox=true", "rowlock.inbox.max-attempts=3", "rowlock.inbox.backoff.ms=10"})
+    @Transactional
+    public void fromInbox(ConsumerRecord<String, String> record) throws IOException {
+        assertThat(record.headers()).containsSequence(HEADERS);
+        one(record.value());
     }
 
     @KafkaListener(id = "traced", topics = "traced")

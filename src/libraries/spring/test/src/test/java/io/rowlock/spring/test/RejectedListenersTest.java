@@ -56,6 +56,7 @@ class RejectedListenersTest {
         return Stream.of(
                 Arguments.of(SwallowingErrors.class, "its errorHandler would run inside"),
                 Arguments.of(BatchWithoutList.class, "it takes no list"),
+                Arguments.of(InboxOfTwoTopics.class, "an inbox needs a group and one topic"),
                 Arguments.of(Replying.class, "it returns a value"),
                 Arguments.of(NewTransaction.class, "propagation other than REQUIRED"),
                 Arguments.of(Asynchronous.class, "it is @Async"),
@@ -153,6 +154,15 @@ class RejectedListenersTest {
 
     static class Valid {
         @KafkaListener(groupId = "g", topics = "t")
+        @Transactional
+        public void on(String value) {}
+    }
+
+    static class InboxOfTwoTopics {
+        @KafkaListener(
+                groupId = "g",
+                topics = {"t", "u"},
+                properties = "rowlock.inbox=true")
         @Transactional
         public void on(String value) {}
     }

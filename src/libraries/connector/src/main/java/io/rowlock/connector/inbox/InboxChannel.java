@@ -1,0 +1,204 @@
+package io.rowlock.connector.inbox;
+
+import io.opentelemetry.api.OpenTelemetry;
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RowlockClient;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.incoming.Inbound;
+import io.rowlock.connector.incoming.MessageFactory;
+import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.sql.Database;
+import io.rowlock.connector.sql.ExactlyOnce;
+import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.connector.support.Timers;
+import io.rowlock.ports.SystemClock;
+import io.rowlock.positions.Inbox;
+import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlFailures;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Vertx;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.eclipse.microprofile.reactive.messaging.Message;
+
+/** Runs one worker of a channel with {@code inbox=true}. It has one message in process, so its steps never overlap. */
+public final class InboxChannel implements Inbound {
+
+    private static final System.Logger LOG = System.getLogger(InboxChannel.class.getName());
+
+    private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
+
+    /** About 6 s of backoff. */
+    private static final int FAILURES_UNTIL_STALL = 6;
+
+    private final String name;
+    private final Duration grace;
+    private final InboxSetup setup;
+    private final Database database;
+    private final SerdeWorker worker;
+    private final RecordDecoder decoder;
+    private final RowlockClient client;
+    private final ChannelContext context;
+    private final MessageFactory factory;
+    private final ChannelHealth health;
+    private final ChannelMetrics metrics;
+
+    /** Completes when the database has the outcome of the last message. */
+    private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
+
+    private volatile boolean isClosed;
+    private boolean isOpen;
+    private int failures;
+    private long idleMillis;
+
+    /** @throws IllegalArgumentException if an attribute is invalid */
+    public InboxChannel(
+            Vertx vertx,
+            ConnectorAttributesIncomingConfiguration config,
+            Map<String, String> attributes,
+            OpenTelemetry telemetry,
+            ApplicationBeans beans,
+            boolean addsSmallRyeMetadata,
+            ExactlyOnce exactlyOnce) {
+        name = config.getChannel();
+        grace = Duration.ofMillis(config.getGracefulShutdown() ? config.getRevokeTimeout() : 0);
+        setup = InboxSetup.of(config, attributes, exactlyOnce.failureStrategy());
+        database = exactlyOnce.database();
+        worker = new SerdeWorker(name);
+        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker);
+        client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
+        client.connect();
+        context = new ChannelContext(vertx);
+        factory = new MessageFactory(config, setup.inbox().group(), decoder, addsSmallRyeMetadata, telemetry, context);
+        health = new ChannelHealth(config, client);
+        health.stall("has not opened its inbox yet");
+        metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+    }
+
+    @Override
+    public Multi<? extends Message<?>> messages() {
+        return Multi.createBy()
+                .repeating()
+                .uni(this::poll)
+                .indefinitely()
+                .filter(Optional::isPresent)
+                .<Message<?>>map(Optional::orElseThrow);
+    }
+
+    private Uni<Optional<Message<?>>> poll() {
+        return Uni.createFrom()
+                .completionStage(settled.copy())
+                .chain(this::reserve)
+                .chain(found -> {
+                    failures = 0;
+                    health.stall(null);
+                    idleMillis = found.isEmpty() ? Inbox.idleMillis(idleMillis) : 0;
+                    return found.map(this::deliver).orElseGet(() -> pause(idleMillis));
+                })
+                .onFailure()
+                .recoverWithUni(this::recover)
+                .emitOn(context);
+    }
+
+    private Uni<Optional<InboxRecord>> reserve() {
+        if (isClosed) {
+            return Uni.createFrom().nothing();
+        }
+        return isOpen
+                ? database.inOwnTransaction(setup.inbox()::reserve)
+                : setup.open(client.admin(), database)
+                        .invoke(() -> isOpen = true)
+                        .chain(this::reserve);
+    }
+
+    private Uni<Optional<Message<?>>> deliver(InboxRecord reserved) {
+        InboxClaim claim = new InboxClaim(setup.inbox(), database, reserved);
+        IncomingRecord record = claim.incoming();
+        CompletableFuture<Void> processed = new CompletableFuture<>();
+        long began = metrics.now();
+        metrics.processingStarted();
+        metrics.oldest(began);
+        settled = processed
+                .handle((acked, nacked) -> {
+                    metrics.processingEnded(record.topic(), began, nacked);
+                    metrics.oldest(null);
+                    return claim.settle(nacked);
+                })
+                .thenCompose(Uni::subscribeAsCompletionStage);
+        return decoder.decodeOnWorker(List.of(record))
+                .<Optional<Message<?>>>map(decoded -> Optional.of(factory.message(
+                        record,
+                        decoded.apply(record),
+                        null,
+                        List.of(claim),
+                        metadata -> {
+                            processed.complete(null);
+                            return CompletableFuture.completedFuture(null);
+                        },
+                        (reason, metadata) -> {
+                            processed.completeExceptionally(reason);
+                            return CompletableFuture.completedFuture(null);
+                        })))
+                .onFailure()
+                .recoverWithItem(unreadable -> {
+                    processed.completeExceptionally(unreadable);
+                    return Optional.empty();
+                });
+    }
+
+    private Uni<Optional<Message<?>>> recover(Throwable failure) {
+        settled = CompletableFuture.completedFuture(null);
+        if (SqlFailures.isPermanent(failure)) {
+            LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", failure);
+            health.markFailed(failure);
+            return Uni.createFrom().nothing();
+        }
+        LOG.log(Level.WARNING, "Channel {0} cannot use its inbox, and retries: {1}", name, failure);
+        if (++failures >= FAILURES_UNTIL_STALL) {
+            health.stall("cannot use its inbox: " + failure);
+        }
+        return pause(Positions.backoffMillis(failures));
+    }
+
+    private Uni<Optional<Message<?>>> pause(long millis) {
+        return Uni.createFrom().emitter(resumed -> {
+            Runnable resume = () -> {
+                // The loop of a closed application accepts no tasks.
+                if (!isClosed) {
+                    resumed.complete(Optional.empty());
+                }
+            };
+            var unused = Timers.SCHEDULER.schedule(resume, millis, TimeUnit.MILLISECONDS);
+        });
+    }
+
+    @Override
+    public ChannelHealth health() {
+        return health;
+    }
+
+    @Override
+    public Uni<Void> close() {
+        isClosed = true;
+        return Uni.createFrom()
+                .completionStage(settled.copy().orTimeout(grace.toMillis(), TimeUnit.MILLISECONDS))
+                .onFailure()
+                .invoke(failure -> LOG.log(
+                        Level.WARNING, "Channel {0} closes without the outcome of its last record: {1}", name, failure))
+                .onItemOrFailure()
+                .transformToUni((done, failure) -> worker.close(SERDE_CLOSE_LIMIT))
+                .eventually(client::close);
+    }
+}

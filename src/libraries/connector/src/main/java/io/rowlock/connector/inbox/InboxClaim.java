@@ -1,0 +1,102 @@
+package io.rowlock.connector.inbox;
+
+import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RecordHeader;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.client.internal.ApiAccess;
+import io.rowlock.connector.sql.ClaimAttempt;
+import io.rowlock.connector.sql.Database;
+import io.rowlock.positions.Inbox;
+import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.SqlSession;
+import io.rowlock.protocol.record.TimestampType;
+import io.smallrye.mutiny.Uni;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** A reserved record, until the application has acknowledged its message. With {@code @Retry}, it serves several transactions in turn. */
+final class InboxClaim implements ClaimAttempt {
+    private static final System.Logger LOG = System.getLogger(InboxClaim.class.getName());
+
+    private final Inbox inbox;
+    private final Database database;
+    private final InboxRecord record;
+
+    /** Whether the record is processed, or belongs to another worker. */
+    private volatile boolean isDone;
+
+    private volatile @Nullable Throwable problem;
+
+    InboxClaim(Inbox inbox, Database database, InboxRecord record) {
+        this.inbox = inbox;
+        this.database = database;
+        this.record = record;
+    }
+
+    IncomingRecord incoming() {
+        return ApiAccess.get()
+                .incomingRecord(
+                        new TopicPartition(inbox.topic(), record.partition()),
+                        null,
+                        record.offset(),
+                        -1,
+                        record.timestamp(),
+                        TimestampType.CREATE_TIME,
+                        record.key(),
+                        record.value(),
+                        record.headers().stream()
+                                .map(each -> new RecordHeader(each.name(), each.value()))
+                                .toList(),
+                        record.attempts() + 1);
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return true;
+    }
+
+    @Override
+    public Database database() {
+        return database;
+    }
+
+    @Override
+    public CompletionStage<Boolean> advance(SqlSession session) {
+        return record.take(session).thenApply(isTaken -> {
+            isDone = !isTaken;
+            return isTaken;
+        });
+    }
+
+    @Override
+    public void committed() {
+        isDone = true;
+    }
+
+    @Override
+    public void failedEarly(Throwable cause) {
+        problem = cause;
+    }
+
+    /**
+     * Counts the attempt unless it has committed. Fails if the database was at fault, and the record then returns when its reservation ends.
+     *
+     * @param nacked null after an ack
+     */
+    Uni<Void> settle(@Nullable Throwable nacked) {
+        Throwable early = problem;
+        if (isDone) {
+            return Uni.createFrom().voidItem();
+        } else if (early != null) {
+            return Uni.createFrom().failure(early);
+        }
+        Throwable reason = nacked == null ? new IllegalStateException("The transaction did not commit") : nacked;
+        LOG.log(
+                Level.WARNING,
+                "Attempt " + (record.attempts() + 1) + " for " + incoming() + " in inbox " + inbox.name() + " failed",
+                reason);
+        return database.inOwnTransaction(session -> record.retry(session, reason))
+                .replaceWithVoid();
+    }
+}

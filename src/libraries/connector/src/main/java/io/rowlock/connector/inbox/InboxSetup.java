@@ -1,0 +1,75 @@
+package io.rowlock.connector.inbox;
+
+import io.rowlock.client.Admin;
+import io.rowlock.client.OffsetReset;
+import io.rowlock.client.TopicPartition;
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.TopicSelection;
+import io.rowlock.connector.fault.FailureStrategy;
+import io.rowlock.connector.incoming.IncomingChannel;
+import io.rowlock.connector.sql.Database;
+import io.rowlock.connector.sql.ExactlyOnce;
+import io.rowlock.connector.support.AuxiliaryTopics;
+import io.rowlock.positions.Inbox;
+import io.smallrye.mutiny.Uni;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Opens the inbox of a channel where its group's consumers would continue. */
+record InboxSetup(Inbox inbox, OffsetReset reset) {
+
+    /** @throws IllegalArgumentException if an attribute is invalid */
+    static InboxSetup of(
+            ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes, String strategy) {
+        String deadLetterTopic = switch (strategy) {
+            case ExactlyOnce.RETRY -> null;
+            case "dead-letter-queue" -> FailureStrategy.deadLetterTopic(config);
+            default ->
+                throw new IllegalArgumentException("Channel " + config.getChannel()
+                        + " has an inbox, so its failure-strategy must be retry or dead-letter-queue, not " + strategy);
+        };
+        return new InboxSetup(
+                Inbox.of(
+                        IncomingChannel.configuredGroup(config).orElseThrow(),
+                        TopicSelection.names(config).get(0),
+                        attributes::get,
+                        deadLetterTopic),
+                OffsetReset.of(config.getAutoOffsetReset()));
+    }
+
+    Uni<Boolean> open(Admin admin, Database database) {
+        String deadLetters = inbox.deadLetterTopic();
+        return starts(admin)
+                .call(() -> deadLetters == null
+                        ? Uni.createFrom().voidItem()
+                        : new AuxiliaryTopics(admin).ensureExists(deadLetters, inbox.topic()))
+                .chain(starts -> database.inOwnTransaction(session -> inbox.open(session, starts)));
+    }
+
+    private Uni<Map<Integer, Long>> starts(Admin admin) {
+        return resetOffsets(admin)
+                .chain(ends -> admin.committedOffsets(inbox.group()).map(committed -> {
+                    Map<Integer, Long> starts = new HashMap<>();
+                    ends.forEach((id, end) -> starts.put(id.partition(), end));
+                    committed.forEach((id, next) -> {
+                        if (id.topic().equals(inbox.topic())) {
+                            starts.put(id.partition(), next.offset());
+                        }
+                    });
+                    return starts;
+                }));
+    }
+
+    private Uni<Map<TopicPartition, Long>> resetOffsets(Admin admin) {
+        if (reset != OffsetReset.LATEST) {
+            return Uni.createFrom().item(Map.of());
+        }
+        return admin.describeTopics(List.of(inbox.topic()))
+                .chain(found -> admin.latestOffsets(found.values().stream()
+                        .flatMap(topic -> IntStream.range(0, topic.partitions())
+                                .mapToObj(index -> new TopicPartition(topic.name(), index)))
+                        .toList()));
+    }
+}

@@ -1,0 +1,66 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.connector.sql.RecordClaim.State;
+import io.rowlock.positions.PositionKey;
+import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlSession;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import org.eclipse.microprofile.reactive.messaging.Message;
+
+/** The attempt of one transaction to advance the positions past a message. Unless it commits, the channel delivers the records again. */
+final class PositionAttempt implements ClaimAttempt {
+
+    private final List<RecordClaim> claims;
+    private final Map<PositionKey, List<RecordClaim>> ranges = new TreeMap<>();
+
+    PositionAttempt(List<RecordClaim> claims) {
+        this.claims = claims;
+        for (RecordClaim claim : claims) {
+            claim.state = State.UNCOMMITTED;
+            claim.problem = null;
+            ranges.computeIfAbsent(claim.partition.key, key -> new ArrayList<>())
+                    .add(claim);
+        }
+        ranges.replaceAll((key, own) -> own.get(0).partition.withFailed(own));
+    }
+
+    static List<RecordClaim> claims(Message<?> message) {
+        return message.getMetadata(RecordClaim.Batch.class)
+                .map(RecordClaim.Batch::claims)
+                .or(() -> message.getMetadata(RecordClaim.class).map(List::of))
+                .orElse(List.of());
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return claims.stream().allMatch(claim -> claim.partition.isActive());
+    }
+
+    @Override
+    public Database database() {
+        return claims.get(0).partition.database;
+    }
+
+    @Override
+    public CompletionStage<Boolean> advance(SqlSession session) {
+        List<Boolean> areNew = new ArrayList<>();
+        return SqlSession.forEach(
+                        ranges.values(),
+                        range -> RecordClaim.advance(session, range).thenAccept(areNew::add))
+                .thenApply(done -> Positions.allOrNone(areNew));
+    }
+
+    @Override
+    public void committed() {
+        ranges.values().forEach(range -> range.forEach(claim -> claim.state = State.COMMITTED));
+    }
+
+    @Override
+    public void failedEarly(Throwable problem) {
+        claims.forEach(claim -> claim.problem = problem);
+    }
+}

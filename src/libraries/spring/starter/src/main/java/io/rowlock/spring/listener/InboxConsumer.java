@@ -1,0 +1,232 @@
+package io.rowlock.spring.listener;
+
+import io.rowlock.positions.Inbox;
+import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlFailures;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
+import org.apache.kafka.common.errors.WakeupException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.transaction.TransactionSystemException;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * The consumer of a container with an inbox. Each poll returns at most one reserved record. The Kafka consumer behind it never joins the group,
+ * and only looks up where a new inbox starts. Confined to its thread, except for {@code wakeup}.
+ */
+final class InboxConsumer implements InvocationHandler {
+
+    private static final Log LOG = LogFactory.getLog(InboxConsumer.class);
+
+    private final Consumer<?, ?> consumer;
+    private final PositionStore store;
+    private final Inbox inbox;
+    private final InboxDecoder decoder;
+    private final boolean startsAtEnd;
+    private final BooleanSupplier isPaused;
+    private final Semaphore wakeups = new Semaphore(0);
+
+    /** The record of the last poll, until it has an outcome. */
+    private @Nullable InboxRecord current;
+
+    private boolean isOpen;
+    private int failures;
+    private long pauseMillis;
+
+    InboxConsumer(
+            Consumer<?, ?> consumer,
+            PositionStore store,
+            Inbox inbox,
+            InboxDecoder decoder,
+            boolean startsAtEnd,
+            BooleanSupplier isPaused) {
+        this.consumer = consumer;
+        this.store = store;
+        this.inbox = inbox;
+        this.decoder = decoder;
+        this.startsAtEnd = startsAtEnd;
+        this.isPaused = isPaused;
+    }
+
+    static InboxConsumer of(Object consumer) {
+        return (InboxConsumer) Proxy.getInvocationHandler(consumer);
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
+        switch (method.getName()) {
+            case "poll" -> {
+                return poll();
+            }
+            case "subscribe", "unsubscribe" -> {
+                return null;
+            }
+            case "commitSync" -> {
+                if (arguments != null && arguments[0] instanceof Map<?, ?> offsets) {
+                    takeDropped(offsets);
+                }
+                return null;
+            }
+            case "commitAsync" ->
+                throw new UnsupportedOperationException(
+                        "A listener with an inbox cannot commit offsets. Its transaction takes the record");
+            case "equals" -> {
+                return arguments[0] != null
+                        && Proxy.isProxyClass(arguments[0].getClass())
+                        && equals(Proxy.getInvocationHandler(arguments[0]));
+            }
+            case "wakeup" -> wakeups.release();
+            case "close" -> decoder.close();
+            default -> {}
+        }
+        return ReflectionUtils.invokeMethod(method, consumer, arguments);
+    }
+
+    private ConsumerRecords<Object, Object> poll() {
+        if (current != null) {
+            fail(new IllegalStateException("The container did not pass the record to its listener"));
+        }
+        try {
+            if (wakeups.tryAcquire(pauseMillis, TimeUnit.MILLISECONDS)) {
+                throw new WakeupException();
+            }
+        } catch (InterruptedException e) {
+            throw new InterruptException(e);
+        }
+        InboxRecord record = reserve();
+        current = record;
+        if (record != null) {
+            try {
+                return Batches.of(Map.of(
+                        new TopicPartition(inbox.topic(), record.partition()),
+                        List.of(decoder.decode(inbox.topic(), record))));
+            } catch (RuntimeException unreadable) {
+                fail(unreadable);
+            }
+        }
+        return ConsumerRecords.empty();
+    }
+
+    private @Nullable InboxRecord reserve() {
+        try {
+            if (!isOpen) {
+                Map<Integer, Long> starts = starts();
+                isOpen = store.commit(session -> inbox.open(session, starts));
+            }
+            InboxRecord record = isPaused.getAsBoolean()
+                    ? null
+                    : store.commit(inbox::reserve).orElse(null);
+            failures = 0;
+            pauseMillis = record == null ? Inbox.idleMillis(pauseMillis) : 0;
+            return record;
+        } catch (WakeupException | InterruptException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            backOff(e);
+            return null;
+        }
+    }
+
+    private Map<Integer, Long> starts() {
+        Set<TopicPartition> partitions = consumer.partitionsFor(inbox.topic()).stream()
+                .map(each -> new TopicPartition(each.topic(), each.partition()))
+                .collect(Collectors.toSet());
+        Map<Integer, Long> starts = new HashMap<>();
+        if (startsAtEnd) {
+            consumer.endOffsets(partitions).forEach((id, end) -> starts.put(id.partition(), end));
+        }
+        consumer.committed(partitions).forEach((id, next) -> {
+            if (next != null) {
+                starts.put(id.partition(), next.offset());
+            }
+        });
+        return starts;
+    }
+
+    /** The container commits a record without an outcome only if an interceptor has dropped it. */
+    private void takeDropped(Map<?, ?> offsets) {
+        InboxRecord record = current;
+        if (record != null
+                && offsets.get(new TopicPartition(inbox.topic(), record.partition())) instanceof OffsetAndMetadata next
+                && next.offset() == record.offset() + 1) {
+            current = null;
+            store.commit(record::take);
+        }
+    }
+
+    /** Returns the current record, whose outcome is then the caller's job. */
+    private @Nullable InboxRecord claim() {
+        InboxRecord record = current;
+        current = null;
+        return record;
+    }
+
+    /** Runs the listener in the transaction that takes the current record. Throws only if the record may be at fault. */
+    void process(Runnable listener) {
+        InboxRecord record = Objects.requireNonNull(claim());
+        AtomicBoolean isTaken = new AtomicBoolean();
+        try {
+            store.inTransaction(() -> {
+                if (store.run(record::take)) {
+                    isTaken.set(true);
+                    listener.run();
+                    store.checkNotAborted();
+                }
+                return true;
+            });
+        } catch (RuntimeException e) {
+            boolean rollbackFailed =
+                    e instanceof TransactionSystemException ended && ended.getApplicationException() != null;
+            if (isTaken.get() && !ExactlyOnceListener.isConnectionLoss(e) && !rollbackFailed) {
+                countFailure(record, e);
+                throw e;
+            }
+            backOff(e);
+        }
+    }
+
+    /** Counts a failure of the current record, unless it already has an outcome. */
+    void fail(Exception reason) {
+        InboxRecord record = claim();
+        if (record != null) {
+            countFailure(record, reason);
+        }
+    }
+
+    private void countFailure(InboxRecord record, Exception reason) {
+        LOG.warn(
+                "Attempt " + (record.attempts() + 1) + " for offset " + record.offset() + " of partition "
+                        + record.partition() + " in inbox " + inbox.name() + " failed",
+                reason);
+        try {
+            store.commit(session -> record.retry(session, reason));
+        } catch (RuntimeException e) {
+            backOff(e);
+        }
+    }
+
+    /** A reserved record returns when its reservation ends. */
+    private void backOff(RuntimeException failure) {
+        LOG.warn("A listener cannot use inbox " + inbox.name() + ", and retries: " + SqlFailures.of(failure));
+        pauseMillis = Positions.backoffMillis(++failures);
+    }
+}
