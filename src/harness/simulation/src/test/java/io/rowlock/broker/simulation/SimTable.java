@@ -43,7 +43,7 @@ public final class SimTable {
         return rows.stream().map(SimTable::value).toList();
     }
 
-    private static long value(SinkRecord row) {
+    static long value(SinkRecord row) {
         return Long.parseLong(new String(Objects.requireNonNull(row.value()), UTF_8));
     }
 

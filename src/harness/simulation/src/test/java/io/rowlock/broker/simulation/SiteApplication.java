@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.state.ClusterEvent;
 import io.rowlock.broker.cluster.state.Effect;
 import io.rowlock.broker.cluster.state.StateKind;
+import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.security.Principal;
@@ -37,6 +38,7 @@ final class SiteApplication {
 
     final SimOutbox database;
     private final SimTable table;
+    private final SimInbox inbox;
 
     /** The records that were written or processed, in order. */
     private final Map<StateKind, List<String>> results = new EnumMap<>(StateKind.class);
@@ -47,6 +49,7 @@ final class SiteApplication {
     SiteApplication(SimSite site) {
         database = new SimOutbox(site.world, "shop");
         table = new SimTable(site.world, database, PAYMENTS, Sink.Mode.LATEST);
+        inbox = new SimInbox(site.world, database, PAYMENTS, InboxStatus.RECORDS_MAX, SimInbox.Bug.NONE);
         List.of(ORDERS, LEDGER, PAYMENTS).forEach(topic -> site.create(topic, Map.of()));
         site.create(ARCHIVE, BackupSimulation.TIERED);
         site.create(PRICES, BackupScenarios.COMPACTED);
@@ -167,7 +170,12 @@ final class SiteApplication {
     /** Books the relayed payments as {@code rowlock.consume} does. */
     private void pay(SimSite site) {
         enqueuePayments(site);
-        site.await(() -> database, () -> database.isEmpty() && table.values().contains(sequence));
+        site.await(
+                () -> database,
+                () -> database.isEmpty()
+                        && table.values().contains(sequence)
+                        && inbox.effects.contains(sequence)
+                        && inbox.isEmpty());
         long position = database.positions
                 .getOrDefault(PAYMENTS, new SimOutbox.Position(0, 0))
                 .nextOffset();
@@ -200,6 +208,7 @@ final class SiteApplication {
                 .map(value -> value + "=" + value)
                 .as("table")
                 .containsExactlyInAnyOrderElementsOf(payments);
+        assertThat(inbox.effects).as("inbox").containsExactlyInAnyOrderElementsOf(table.values());
         assertThat(GroupOverrides.of(site.image()).valuesOf(SiteGroups.WORKERS)).isEqualTo(WORKER_SETTINGS);
     }
 

@@ -14,6 +14,7 @@ enum LedgerApplication {
                     "-Dledger.side=" + settings.side(),
                     "-Dkafka.bootstrap.servers=" + settings.bootstrap(),
                     "-Dmp.messaging.incoming.in.topic=" + settings.input(),
+                    "-Dmp.messaging.incoming.audit.topic=" + settings.input(),
                     "-Dmp.messaging.outgoing.out.topic=" + settings.output(),
                     "-Dquarkus.datasource.jdbc.url=" + database.url(),
                     "-Dquarkus.datasource.username=" + database.user(),

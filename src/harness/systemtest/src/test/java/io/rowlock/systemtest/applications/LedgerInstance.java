@@ -33,6 +33,7 @@ final class LedgerInstance implements AutoCloseable {
         toDatabase = new TcpProxy(server::port, port -> databaseLink);
         String url = "jdbc:postgresql://127.0.0.1:%d/%s?targetServerType=primary&ApplicationName=%s"
                 .formatted(toDatabase.port(), database, name);
+        command.add(1, "-Dledger.inbox=" + settings.side().equals("credit"));
         command.addAll(application.arguments(
                 settings,
                 new PostgresAccess(url, settings.role().user(), settings.role().password()),
@@ -44,9 +45,10 @@ final class LedgerInstance implements AutoCloseable {
         return process;
     }
 
-    /** Starts a new process after the last one has ended. */
+    /** Starts a new process after the last one has ended. This switches the debit service's auditor to an inbox, while its other instance still consumes. */
     void startAgain() {
         process.close();
+        command.set(1, "-Dledger.inbox=true");
         process = RunningCommand.start(command);
     }
 

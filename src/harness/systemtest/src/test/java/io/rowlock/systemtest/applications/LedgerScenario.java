@@ -91,6 +91,11 @@ final class LedgerScenario {
                 awaitBooked(sender);
             }
         } while (System.nanoTime() < end);
+        for (LedgerService service : ledger.services()) {
+            await(
+                    "the auditor of " + service.side + " has an inbox",
+                    () -> service.number("SELECT count(*) FROM rowlock.v_inboxes") == 1);
+        }
     }
 
     /** Pauses an instance that holds a position, until its successor waits for that position. */
@@ -171,7 +176,12 @@ final class LedgerScenario {
                     Clients.readAll(cluster, Clients.partitions(service.output, Ledger.PARTITIONS), Map.of()).stream()
                             .map(record -> Transfer.parse(new String(record.value(), UTF_8)))
                             .toList();
-            violations.addAll(checker.checkSequence("the table of " + service.side, service.postings()));
+            violations.addAll(checker.checkSequence("the table of " + service.side, service.transfers("posting")));
+            await(
+                    "the auditor of " + service.side + " is idle",
+                    () -> service.number("SELECT count(DISTINCT transfer) FROM public.audit") >= sent.size()
+                            && service.number("SELECT coalesce(sum(records + lag), 0) FROM rowlock.v_inboxes") == 0);
+            violations.addAll(checker.checkSequence("the audit of " + service.side, service.transfers("audit")));
             violations.addAll(checker.checkSequence("topic " + service.output, emitted));
             violations.addAll(service.query("SELECT 'parked: ' || message FROM rowlock.v_outbox_parked"));
         }

@@ -13,6 +13,7 @@ import io.rowlock.broker.simulation.EventCounts;
 import io.rowlock.broker.simulation.Faults;
 import io.rowlock.broker.simulation.SimBrokerProcess;
 import io.rowlock.broker.simulation.SimCluster;
+import io.rowlock.broker.simulation.SimInbox;
 import io.rowlock.broker.simulation.SimNode;
 import io.rowlock.broker.simulation.SimSinks;
 import io.rowlock.broker.simulation.SimTable;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes transfers through 2 chained services. Each must book and emit every transfer once, in order for each payer.
- * Each transfer also schedules a reminder through an intake, which must arrive once. A table follows the last topic.
+ * Each transfer also schedules a reminder through an intake, which must arrive once. A table and an inbox follow the last topic.
  *
  * <p>The nodes and their relays are product code. The services, their groups and their databases are models, so this simulation tests
  * the documented protocol, and neither the SQL nor the connector. {@code LedgerTest} in the system tests covers those.
@@ -52,6 +53,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
     }
 
     private static final int PAYERS = 11;
+    private static final int INBOX_ROOM = 60;
 
     /** These faults may lose acknowledged records. */
     private static final Set<String> LOSSY_FAULTS =
@@ -64,20 +66,20 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
     /** Returns the failure of a seed, or null. Also runs inside a mutant. */
     @Override
     public @Nullable String apply(long seed) {
-        return failure(seed, ModelBug.NONE);
+        return failure(seed, ModelBug.NONE, SimInbox.Bug.NONE);
     }
 
-    static @Nullable String failure(long seed, ModelBug bug) {
+    static @Nullable String failure(long seed, ModelBug bug, SimInbox.Bug inboxBug) {
         try {
-            run(seed, bug);
+            run(seed, bug, inboxBug);
             return null;
         } catch (RuntimeException | AssertionError e) {
             return e.toString();
         }
     }
 
-    static EventCounts run(long seed, ModelBug bug) {
-        return new History(seed, bug).run();
+    static EventCounts run(long seed, ModelBug bug, SimInbox.Bug inboxBug) {
+        return new History(seed, bug, inboxBug).run();
     }
 
     /** The run of one seed. */
@@ -91,9 +93,10 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
         private final TopicShape reminders;
         private final SimSinks.Entry intake;
         private final SimTable table;
+        private final SimInbox inbox;
         private long sent;
 
-        History(long seed, ModelBug bug) {
+        History(long seed, ModelBug bug, SimInbox.Bug inboxBug) {
             world = new SimWorld(
                     seed,
                     Durability.FSYNC,
@@ -109,6 +112,7 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             intakeTopic = createTopic("reminders.scheduled");
             reminders = createTopic("reminders");
             table = new SimTable(world, services.get(0).database.outbox, "credited", Sink.Mode.ALL);
+            inbox = new SimInbox(world, services.get(0).database.outbox, "credited", INBOX_ROOM, inboxBug);
             intake = origin.outbox.sinks.add(
                     intakeTopic.name(),
                     Sink.Mode.INTAKE,
@@ -162,6 +166,8 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
             services.forEach(this::check);
             check("topic " + reminders.name(), values(reminders));
             check("the materialized table", table.values());
+            check("the inbox", inbox.effects);
+            require(!inbox.hasOverflowed(), "the inbox", " overflows before", sent);
             if (!isIdle()) {
                 throw new AssertionError("the ledger is busy 90 s after the last fault: " + world.outboxes + cluster);
             }
@@ -188,6 +194,8 @@ public final class LedgerSimulation implements LongFunction<@Nullable String> {
                     && services.stream().allMatch(this::isIdle)
                     && isAtEnd(intake, intakeTopic)
                     && isAtEnd(table.entry, services.get(1).output)
+                    && isAtEnd(inbox.entry, services.get(1).output)
+                    && inbox.isEmpty()
                     && settledLeaders(reminders).size() == reminders.partitions();
         }
 

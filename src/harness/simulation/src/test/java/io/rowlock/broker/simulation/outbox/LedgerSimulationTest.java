@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.simulation.EventCounts;
+import io.rowlock.broker.simulation.SimInbox;
 import io.rowlock.broker.simulation.outbox.LedgerSimulation.ModelBug;
 import io.rowlock.testkit.Mutant;
 import io.rowlock.testkit.Mutant.Change;
@@ -46,6 +47,9 @@ class LedgerSimulationTest {
                             "records already processed",
                             "commits without a response",
                             "transactions lost in a failover",
+                            "inbox retries",
+                            "inbox records behind a locked one",
+                            "full inboxes",
                             "outbox takeovers"))
                     .allSatisfy(event -> assertThat(events.of(event)).as(event).isPositive());
         }
@@ -66,7 +70,7 @@ class LedgerSimulationTest {
             PRODUCES_AFTER_THE_COMMIT,     Error: topic .* (lacks|reorders)
             """)
     void findsABugThatIsPlantedInAModel(ModelBug bug, String violation) {
-        assertFinds(bug.name(), seed -> LedgerSimulation.failure(seed, bug), violation);
+        assertFinds(bug.name(), seed -> LedgerSimulation.failure(seed, bug, SimInbox.Bug.NONE), violation);
     }
 
     @SafetyTier
@@ -76,12 +80,21 @@ class LedgerSimulationTest {
             a batch without response is cancelled; RelayPartition;           error == ErrorCode.REQUEST_TIMED_OUT ?; false ?;            repeats
             new rows overtake held ones;           BatchPlan;                candidates = relayPartition.hasHeldRows(); candidates = false; reorders
             a sink's write keeps the token;        sink.SinkSession;         environment.random().nextLong();        sink.token();       repeats
+            an inbox ignores its limit;            sink.SinkSession;         Math.min(recordsMax, recordRoom);       recordsMax;         overflows before
             """)
     @SuppressWarnings("unchecked") // The mutant is a LedgerSimulation.
     void findsABugThatIsPlantedInTheRelay(String bug, String className, String from, String to, String violation)
             throws Exception {
         Mutant mutant = new Mutant("io.rowlock.broker", new Change("outbox." + className, from, to));
         assertFinds(bug, mutant.create(LedgerSimulation.class, LongFunction.class), violation);
+    }
+
+    @SafetyTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"TAKES_A_LOCKED_RECORD, repeats", "IGNORES_THE_PREDECESSOR, reorders", "LINKS_TO_A_LOCKED_RECORD, lacks"
+    })
+    void findsABugThatIsPlantedInTheInbox(SimInbox.Bug bug, String violation) {
+        assertFinds(bug.name(), seed -> LedgerSimulation.failure(seed, ModelBug.NONE, bug), "the inbox " + violation);
     }
 
     private static void assertFinds(String bug, LongFunction<@Nullable String> broken, String violation) {
@@ -98,6 +111,6 @@ class LedgerSimulationTest {
     }
 
     private static EventCounts run(long seed) {
-        return LedgerSimulation.run(seed, ModelBug.NONE);
+        return LedgerSimulation.run(seed, ModelBug.NONE, SimInbox.Bug.NONE);
     }
 }

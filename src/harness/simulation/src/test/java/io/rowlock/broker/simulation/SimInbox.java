@@ -1,0 +1,140 @@
+package io.rowlock.broker.simulation;
+
+import io.rowlock.broker.outbox.source.InboxStatus;
+import io.rowlock.broker.outbox.source.Sink;
+import io.rowlock.broker.outbox.source.SinkRecord;
+import io.rowlock.testkit.SimRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** An inbox in a simulated database, with workers that fail and freeze. It keeps the lists of its keys as {@code inbox-2.sql} does. */
+public final class SimInbox {
+    /** A violation of the rules, which is planted in the model. */
+    public enum Bug {
+        NONE,
+        TAKES_A_LOCKED_RECORD,
+        IGNORES_THE_PREDECESSOR,
+        LINKS_TO_A_LOCKED_RECORD
+    }
+
+    private static final int WORKERS = 4;
+    private static final long NOT_DUE = Long.MAX_VALUE;
+
+    private static final class Row {
+        final SinkRecord record;
+        long dueMillis;
+        boolean isLocked;
+
+        @Nullable
+        Row next;
+
+        @Nullable
+        Row after;
+
+        Row(SinkRecord record) {
+            this.record = record;
+        }
+    }
+
+    public final SimSinks.Entry entry;
+
+    /** The values of the processed records, in commit order. */
+    public final List<Long> effects = new ArrayList<>();
+
+    private final SimWorld world;
+    private final SimRandom random;
+    private final int room;
+    private final Bug bug;
+    private final List<Row> rows = new ArrayList<>();
+    private int busyWorkers;
+    private boolean hasOverflowed;
+
+    /** @param room the rest of the inbox counts as filled by a stuck key */
+    public SimInbox(SimWorld world, SimOutbox database, String topic, int room, Bug bug) {
+        this.world = world;
+        this.random = world.chanceOf("inbox");
+        this.room = room;
+        this.bug = bug;
+        this.entry = database.sinks.add(topic, Sink.Mode.INBOX, changes -> {
+            changes.rows().forEach(row -> append(new Row(row.record())));
+            take();
+        });
+        entry.inbox = () -> new InboxStatus(
+                (long) InboxStatus.RECORDS_MAX - room + rows.size(),
+                0,
+                Duration.ZERO,
+                InboxStatus.EMPTY.waiting(),
+                InboxStatus.EMPTY.held());
+    }
+
+    public boolean isEmpty() {
+        return rows.isEmpty();
+    }
+
+    public boolean hasOverflowed() {
+        return hasOverflowed;
+    }
+
+    private void append(Row row) {
+        Row last = rows.stream()
+                .filter(each -> Arrays.equals(each.record.key(), row.record.key()))
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+        if (last != null && (!last.isLocked || bug == Bug.LINKS_TO_A_LOCKED_RECORD)) {
+            last.next = row;
+            row.dueMillis = NOT_DUE;
+        } else if (last != null) {
+            world.events.count("inbox records behind a locked one");
+            row.after = last;
+        }
+        rows.add(row);
+        world.events.count("full inboxes", rows.size() == room ? 1 : 0);
+        hasOverflowed |= rows.size() > room;
+    }
+
+    private void take() {
+        for (Row row : rows) {
+            if (busyWorkers < WORKERS
+                    && row.dueMillis <= world.nowMillis()
+                    && (!row.isLocked || bug == Bug.TAKES_A_LOCKED_RECORD)
+                    && (!rows.contains(row.after) || bug == Bug.IGNORES_THE_PREDECESSOR)) {
+                Row successor = row.next;
+                busyWorkers++;
+                setLocked(row, successor, true);
+                later(random.nextInt(random.chance(30) ? 2_000 : 40), () -> end(row, successor));
+            }
+        }
+    }
+
+    private void end(Row row, @Nullable Row successor) {
+        busyWorkers--;
+        setLocked(row, successor, false);
+        if (random.chance(100)) {
+            world.events.count("inbox retries");
+            int backoff = random.nextInt(500);
+            row.dueMillis = world.nowMillis() + backoff;
+            later(backoff + 1, this::take);
+        } else {
+            rows.remove(row);
+            effects.add(SimTable.value(row.record));
+            if (successor != null) {
+                successor.dueMillis = 0;
+            }
+        }
+        take();
+    }
+
+    private static void setLocked(Row row, @Nullable Row successor, boolean isLocked) {
+        row.isLocked = isLocked;
+        if (successor != null) {
+            successor.isLocked = isLocked;
+        }
+    }
+
+    private void later(int millis, Runnable task) {
+        world.scheduler.schedule(Duration.ofMillis(millis), task);
+    }
+}
