@@ -11,6 +11,7 @@ import io.rowlock.bench.failover.FailoverBenchmark;
 import io.rowlock.bench.failover.SickDiskBenchmark;
 import io.rowlock.bench.link.LinkBenchmark;
 import io.rowlock.bench.micro.HotPathBenchmark;
+import io.rowlock.bench.outbox.InboxBenchmark;
 import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.outbox.ScheduleBenchmark;
 import io.rowlock.bench.outbox.TableBenchmark;
@@ -72,6 +73,7 @@ public final class Bench {
                 case "distance" -> DistanceBenchmark.run(rest);
                 case "snapshot" -> SnapshotBenchmark.run();
                 case "start" -> StartBenchmark.run(rest);
+                case "inbox" -> InboxBenchmark.run(rest);
                 case "table" -> TableBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
                 case "tune" -> Tuning.run(rest);
@@ -111,6 +113,7 @@ public final class Bench {
                 DistanceBenchmark.USAGE,
                 SnapshotBenchmark.USAGE,
                 StartBenchmark.USAGE,
+                InboxBenchmark.USAGE,
                 TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
                 ValidationBenchmark.USAGE,

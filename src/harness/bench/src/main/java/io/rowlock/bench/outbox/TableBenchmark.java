@@ -57,7 +57,7 @@ public final class TableBenchmark {
         }
     }
 
-    private static void fill(Pipeline pipeline, int records, int keys) {
+    static void fill(Pipeline pipeline, int records, int keys) {
         try (Producer<String, String> producer = new KafkaProducer<>(
                 Map.of("bootstrap.servers", pipeline.bootstrap(), "batch.size", 128 << 10, "linger.ms", 50),
                 new StringSerializer(),
