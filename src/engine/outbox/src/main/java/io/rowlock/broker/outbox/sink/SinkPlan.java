@@ -66,8 +66,9 @@ final class SinkPlan {
         }
         changes = new SinkChanges(topic.id());
         topic.partitions().forEach(partition -> changes.behind().add(partition.index()));
-        isTable = sink.mode() != Sink.Mode.INTAKE;
-        if (topic.id().equals(sink.topicId())) {
+        isTable = mode == Sink.Mode.LATEST || mode == Sink.Mode.ALL;
+        // An inbox can have positions before its first write.
+        if (sink.topicId() == null || topic.id().equals(sink.topicId())) {
             start = new TreeMap<>(sink.positions());
             if (isTable && !restores.isEmpty()) {
                 sink.positions().forEach((partition, position) -> restartIfLost(topic, partition, position));
@@ -81,9 +82,9 @@ final class SinkPlan {
             sink.positions().forEach((partition, position) -> moveToCopy(link.copiedEnds(), partition, position));
         } else if (restored != null && restored.formerId().equals(sink.topicId())) {
             sink.positions().forEach((partition, position) -> moveToCopy(restored.ends(), partition, position));
-        } else if (restored != null && !isTable && sink.topicId() != null) {
+        } else if (restored != null && !isTable) {
             skipRestored(restored);
-        } else if (isTable && sink.topicId() != null) {
+        } else if (isTable) {
             // The table may be the only copy of the deleted topic.
             throw new IllegalStateException(
                     "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
@@ -141,6 +142,10 @@ final class SinkPlan {
 
     boolean isBehind() {
         return isFull() || changes.positions().values().stream().anyMatch(each -> each.nextOffset() < each.endOffset());
+    }
+
+    long memory() {
+        return memory;
     }
 
     private boolean isFull() {
