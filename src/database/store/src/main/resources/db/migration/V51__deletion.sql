@@ -20,14 +20,19 @@ WITH scope AS (
 SELECT
     s.topic,
     s.kind,
-    to_timestamp(nullif(e.value[1]::bigint, -1) / 1000.0) AS final_before,
-    to_timestamp(nullif(e.value[2]::bigint, -1) / 1000.0) AS erased_before,
+    to_timestamp(nullif(greatest(e.value[1]::bigint, restored.millis), restored.millis) / 1000.0) AS final_before,
+    to_timestamp(nullif(greatest(e.value[2]::bigint, restored.millis), restored.millis) / 1000.0) AS erased_before,
     CASE WHEN e.key IS NULL THEN 'the first erasure' ELSE nullif(e.value[3], '') END AS waits_for,
     CASE WHEN s.topic IS NOT NULL THEN c.places
         ELSE (SELECT string_agg(places || ' (' || topic || ')', ', ' ORDER BY topic) FROM copies
             WHERE NOT EXISTS (SELECT FROM rowlock.topic AS t WHERE t.name = copies.topic)) END AS other_copies
 FROM scope AS s
 LEFT JOIN rowlock.entry AS e ON e.kind = 'deletion' AND e.key = ARRAY[s.key]
+-- A restore can bring back deleted records, so earlier times do not apply to its topic.
+CROSS JOIN LATERAL (
+    SELECT coalesce(max(split_part(value, ',', 2)::bigint), -1) AS millis
+    FROM rowlock.config WHERE (kind, name, key) = ('topic', s.topic, 'rowlock.link.restored')
+) AS restored
 LEFT JOIN copies AS c ON c.topic = s.topic
 WHERE s.kind <> 'tombstone' OR e.key IS NOT NULL
 ORDER BY s.topic, s.kind;

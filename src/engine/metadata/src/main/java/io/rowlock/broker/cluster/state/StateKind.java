@@ -331,7 +331,7 @@ public enum StateKind {
                     "It reads them from their start. A key that moves keeps its order only if the inbox has no lag.",
                     ADDED_PARTITIONS),
             kept(
-                    "If another topic had the name meanwhile, it skips to the restored end, and parks a notice.",
+                    "If it has read a re-created topic meanwhile, it skips to the restored end, and parks a notice.",
                     RESTORED_TOPIC),
             kept("It keeps its records, and continues at the start of the new topic.", RECREATED_TOPIC)),
     NODES(
