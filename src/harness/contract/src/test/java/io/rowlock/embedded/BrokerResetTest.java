@@ -76,7 +76,7 @@ class BrokerResetTest {
     @Test
     void declaredTopicsKeepTheirSettings() {
         try (EmbeddedBroker compacting = EmbeddedBroker.builder()
-                .topic("table", 3, Map.of("cleanup.policy", "compact"))
+                .topic("table", 3, Map.of("cleanup.policy", "compact", "deletion.protection", "true"))
                 .start()) {
             compacting.reset();
             assertThat(StockClients.config(compacting, "table", "cleanup.policy"))

@@ -56,9 +56,14 @@ final class BrokerReset {
         abortTransactions(requests);
         List<MetadataResponseTopic> topics = BrokerAdmin.topics(requests);
         Set<String> consumed = ActiveGroups.topicsOf(requests, deleteGroups(requests), names(topics));
+        List<String> protectedTopics = ProtectedTopics.among(requests, names(topics));
+        protectedTopics.forEach(topic -> ProtectedTopics.set(requests, topic, false));
         deleteAllRecords(
                 requests,
                 topics.stream().filter(topic -> consumed.contains(topic.name())).toList());
+        protectedTopics.stream()
+                .filter(consumed::contains)
+                .forEach(topic -> ProtectedTopics.set(requests, topic, true));
         delete(
                 requests,
                 names(topics).stream().filter(name -> !consumed.contains(name)).toList());

@@ -21,6 +21,7 @@ public final class ErasureAssembly implements FeatureAssembly {
                 node.settings(),
                 backup::progress,
                 bucket == null ? Long.MAX_VALUE : bucket.retention().toMillis() / 4,
+                node.config().diskReserveBytes(),
                 node.clock(),
                 node.scheduler(),
                 node.threads().cleaners());

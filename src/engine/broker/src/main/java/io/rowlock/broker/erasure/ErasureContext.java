@@ -20,6 +20,7 @@ public record ErasureContext(
         Supplier<BrokerSettings> settings,
         Supplier<BucketProgress> bucket,
         long intervalMaxMillis,
+        long diskReserveBytes,
         Clock clock,
         Scheduler scheduler,
         Executor thread) {

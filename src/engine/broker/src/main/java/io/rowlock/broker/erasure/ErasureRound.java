@@ -188,6 +188,10 @@ final class ErasureRound {
             // After a loss of records, the log may never reach the earlier mark.
             marks.put(id, new Mark(leader.start(), isForTombstones() ? leader.end() : 0, leader.lastEpoch()));
             repeatLogs("the replicas of " + name);
+        } else if (phase == Phase.LOGS && Math.min(leader.start(), mark.end()) > mark.start()) {
+            // A trim has passed tombstones before their compaction, which now skips them and their values.
+            marks.put(id, new Mark(Math.min(leader.start(), mark.end()), mark.end(), mark.lastEpoch()));
+            repeatLogs("the replicas of " + name);
         } else if (phase == Phase.BUCKET && leader.bucketErased()) {
             uploaded.add(id);
         } else if (phase == Phase.BUCKET && !uploaded.contains(id)) {

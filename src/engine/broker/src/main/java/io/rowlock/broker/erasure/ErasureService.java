@@ -96,9 +96,9 @@ public final class ErasureService implements PeerService<EraseDeletedRequest, Er
 
     private ErasedReplica advance(Partition partition, PartitionView view, ErasureGoal goal) {
         ErasedReplica result = new ErasedReplica()
-                .setLogWaitsFor(logs.computeIfAbsent(
-                                partition, any -> new LogErasure(partition, cleaner, node.thread(), this::enqueue))
-                        .advance(view, goal));
+                .setLogWaitsFor(
+                        logs.computeIfAbsent(partition, any -> new LogErasure(partition, cleaner, node, this::enqueue))
+                                .advance(view, goal));
         LogSnapshot log = view.openLog();
         // A new leader's high watermark may trail what the last one had committed.
         if (view.status() != PartitionView.Status.LEADING

@@ -12,7 +12,6 @@ import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.EraseDeletedRequest.ErasureGoal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,7 +25,7 @@ final class LogErasure {
 
     private final Partition partition;
     private final LogCleaner cleaner;
-    private final Executor thread;
+    private final ErasureContext node;
     private final Consumer<Supplier<CompletionStage<?>>> queue;
     private final AtomicBoolean busy = new AtomicBoolean();
     private volatile Trimmed trimmed = new Trimmed(0, 0);
@@ -34,10 +33,14 @@ final class LogErasure {
     private volatile String failure = "";
 
     /** @param queue runs the work of all replicas one at a time */
-    LogErasure(Partition partition, LogCleaner cleaner, Executor thread, Consumer<Supplier<CompletionStage<?>>> queue) {
+    LogErasure(
+            Partition partition,
+            LogCleaner cleaner,
+            ErasureContext node,
+            Consumer<Supplier<CompletionStage<?>>> queue) {
         this.partition = partition;
         this.cleaner = cleaner;
-        this.thread = thread;
+        this.node = node;
         this.queue = queue;
     }
 
@@ -73,12 +76,16 @@ final class LogErasure {
         RepairAccess access = partition.repairAccess();
         return access.closeSegment(log.firstSegmentOffset())
                 .thenCompose(closed -> access.withIdleSegments(input -> Stages.supply(
-                                thread,
+                                node.thread(),
                                 () -> TrimmedRecords.removeFrom(
-                                        log.repair().environment(), input, partition.compaction()::isStopping))
+                                        log.repair().environment(),
+                                        input,
+                                        node.diskReserveBytes(),
+                                        partition.compaction()::isStopping))
                         .thenCompose(replacement -> replacement.isEmpty()
                                 ? CompletableFuture.<Void>completedFuture(null)
-                                : access.swap(replacement.get(), thread, files -> cleaner.delete(partition, files)))
+                                : access.swap(
+                                        replacement.get(), node.thread(), files -> cleaner.delete(partition, files)))
                         .thenRun(() -> trimmed = new Trimmed(input.view().logStartOffset(), log.truncationCount()))));
     }
 

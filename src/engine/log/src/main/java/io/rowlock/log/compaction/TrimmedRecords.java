@@ -50,14 +50,16 @@ public final class TrimmedRecords {
 
     /** Writes the first segment again. Empty if it has no records below the log start offset. Blocks on the disk. */
     public static Optional<SegmentReplacement> removeFrom(
-            LogEnvironment environment, CompactionInput input, BooleanSupplier stopping) throws IOException {
+            LogEnvironment environment, CompactionInput input, long reserveBytes, BooleanSupplier stopping)
+            throws IOException {
         LogView view = input.view();
         if (!areIn(view)) {
             return Optional.empty();
         }
         Segment first = view.closedSegments()[0];
-        if (environment.disk().usableBytes(input.directory()) < 2L * first.size()) {
-            throw new DiskFullException("it needs " + 2L * first.size() + " bytes of free disk space", null);
+        long needed = reserveBytes + 2L * first.size();
+        if (environment.disk().usableBytes(input.directory()) < needed) {
+            throw new DiskFullException("it needs " + needed + " bytes of free disk space", null);
         }
         CleanedSegmentWriter writer = new CleanedSegmentWriter(
                 environment,

@@ -80,6 +80,12 @@ public final class DeletionProtection {
             Map<String, String> before, Map<String, String> after, BrokerSettings broker) {
         Map<String, String> next = new TreeMap<>(after);
         violations(before, after, broker).forEach(name -> next.compute(name, (any, rejected) -> before.get(name)));
+        if (isOn(before)
+                && !TieringConfigs.isEnabled(before)
+                && TopicSettings.resolve(next, broker).cleanupCompact()) {
+            // Tiering and the policy that it keeps would make every later change invalid.
+            next.remove(TieringConfigs.ENABLE.name(), "true");
+        }
         pinRetention(next, List.of(broker));
         return next;
     }

@@ -102,6 +102,18 @@ class ErasureScenariosTest {
     }
 
     @Test
+    void aTrimBeforeTheCompactionDoesNotHideTheValueFromIt() {
+        start(Map.of("cleanup.policy", "delete", "min.compaction.lag.ms", "60000", "max.compaction.lag.ms", "60000"));
+        put(null);
+        long deletedAt = site.clock().wallMillis();
+        alter("cleanup.policy", "compact,delete");
+        site.advance(3);
+        assertThat(site.trim(PEOPLE, 2)).isEqualTo(ErrorCode.NONE);
+        site.advance(40);
+        assertBecomesFinal(site.topic(PEOPLE).id().toString(), deletedAt);
+    }
+
+    @Test
     void tieringDoesNotServeWhatCompactionHasRemoved() {
         start(BackupScenarios.COMPACTED);
         put(null);

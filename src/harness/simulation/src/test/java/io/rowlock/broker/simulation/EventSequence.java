@@ -252,8 +252,11 @@ public final class EventSequence {
         for (String name :
                 site.image().topics().stream().map(TopicInfo::name).sorted().toList()) {
             assertThat(topics.delete(name)).isEqualTo(ErrorCode.NONE);
-            if (site.world.random.chance(500)) { site.create(name, Map.of()); site.advance(1); }
-topics.restore(topics.request(name).setReplace(true));
+            if (site.world.random.chance(500)) {
+                site.create(name, Map.of());
+                site.advance(1);
+            }
+            topics.restore(topics.request(name).setReplace(true));
         }
         assertThat(Loss.in(site.image())).allMatch(loss -> loss.message().contains("those of the last backup"));
         update(entries -> Loss.acknowledge(entries, entries.get(Loss.STORED).keySet()));

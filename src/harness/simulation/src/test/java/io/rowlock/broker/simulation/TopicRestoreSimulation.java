@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 public final class TopicRestoreSimulation extends SeededSimulation {
     @Override
     public EventCounts run(long seed) {
-        SimWorld world = new SimWorld(seed, Durability.FSYNC, BackupScenarios.with(BackupSimulation.SETTINGS, "log.erasure.interval.ms", "2000"));
+        SimWorld world = new SimWorld(
+                seed,
+                Durability.FSYNC,
+                BackupScenarios.with(BackupSimulation.SETTINGS, "log.erasure.interval.ms", "2000"));
         SimBucket bucket = world.addBucket();
         bucket.retention = Duration.ofSeconds(10);
         SimCluster cluster = new SimCluster(world, 3);

@@ -1,6 +1,7 @@
 package io.rowlock.broker.backup.upload;
 
 import io.rowlock.broker.backup.format.Extent;
+import io.rowlock.broker.backup.format.ObjectId;
 import io.rowlock.broker.backup.format.PartitionIndex;
 
 /** What one leader must upload again, because chunks have deleted records. Guarded by the lock of its {@link PartitionUpload}. */
@@ -18,6 +19,7 @@ final class ChunkErasure {
     private PartitionIndex trimmed = PartitionIndex.EMPTY;
     private long oldestGeneration;
     private long rewrittenAt;
+    private long pausedUntil;
     private boolean offered;
     private boolean published;
     private boolean preparesTiering;
@@ -72,6 +74,12 @@ final class ChunkErasure {
         expired = false;
     }
 
+    /** A rewrite holds compaction back, so the next one waits three times as long as this one has run. */
+    void onExpired(long generation) {
+        expired = true;
+        pausedUntil = generation + 3L * ObjectId.GENERATIONS_MAX;
+    }
+
     void onOffered() {
         offered = true;
     }
@@ -86,8 +94,10 @@ final class ChunkErasure {
 
     /** Admits a rewrite once its chunks would be new enough. */
     boolean admit(PartitionIndex index, boolean compacted, long generation) {
-        admitted =
-                (compacted || preparesTiering) && !index.tiered() && generation >= oldestGeneration && needsRewrite();
+        admitted = (compacted || preparesTiering)
+                && !index.tiered()
+                && generation >= Math.max(oldestGeneration, pausedUntil)
+                && needsRewrite();
         return admitted;
     }
 }

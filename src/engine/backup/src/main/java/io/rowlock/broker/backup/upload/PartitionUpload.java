@@ -193,7 +193,7 @@ final class PartitionUpload {
             oldestSinceOffer = NO_GENERATION;
             oldestOfRewrite = NO_GENERATION;
         } else if (oldestOfRewrite < oldestAllowed) {
-            erasure.expired = true;
+            erasure.onExpired(published.id().number());
             progress = progress.withRewrite(null);
             oldestOfRewrite = NO_GENERATION;
         }

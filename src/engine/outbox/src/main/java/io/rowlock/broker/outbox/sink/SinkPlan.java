@@ -52,7 +52,7 @@ final class SinkPlan {
     private final List<Divergence> restores;
     private final int recordsMax;
     private final long tombstoneMillis;
-private boolean recreated;
+    private boolean recreated;
     private int records;
     private long memory;
 
@@ -90,11 +90,15 @@ private boolean recreated;
             throw new IllegalStateException(
                     "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
                             + " and call rowlock.materialize again");
-        } else { recreated = true; }
+        } else {
+            recreated = true;
+        }
     }
 
-/** Clients often create a deleted topic again. Until that one has records, the sink keeps the positions that a restore would need. */
-boolean findsEmptySuccessor() { return recreated && changes.positions().values().stream().allMatch(each -> each.endOffset() <= 0); }
+    /** Clients often create a deleted topic again. Until that one has records, the sink keeps the positions that a restore would need. */
+    boolean findsEmptySuccessor() {
+        return recreated && changes.positions().values().stream().allMatch(each -> each.endOffset() <= 0);
+    }
 
     /** A partition that was added after the backup begins at offset 0 if it is added again. */
     private void restartIfLost(TopicInfo topic, int partition, Position position) {

@@ -303,7 +303,8 @@ final class SinkSession {
             confirmedNanos = now;
             plan.confirmIdlePositions();
         }
-        if ((plan.changes.positions().isEmpty() || plan.findsEmptySuccessor()) && plan.changes.retried().isEmpty()) {
+        if ((plan.changes.positions().isEmpty() || plan.findsEmptySuccessor())
+                && plan.changes.retried().isEmpty()) {
             return CompletableFuture.completedFuture(Turn.IDLE);
         }
         long nextToken = environment.random().nextLong();
