@@ -37,6 +37,7 @@ final class LedgerScenario {
     private static final Duration QUERY_INTERVAL = Duration.ofMillis(300);
 
     private static final int ZOMBIE_ATTEMPTS_MAX = 10;
+    private static final int TRANSFERS_AFTER_THE_SWITCH = 20;
 
     private final Ledger ledger;
     private final Cluster cluster;
@@ -96,6 +97,10 @@ final class LedgerScenario {
                     "the auditor of " + service.side + " has an inbox",
                     () -> service.number("SELECT count(*) FROM rowlock.v_inboxes") == 1);
         }
+        // The switch may have come with the last fault. The remaining consumer must still receive records.
+        int wanted = sender.count() + TRANSFERS_AFTER_THE_SWITCH;
+        sender.beginBurst();
+        await("more transfers are sent", () -> sender.count() >= wanted);
     }
 
     /** Pauses an instance that holds a position, until its successor waits for that position. */
