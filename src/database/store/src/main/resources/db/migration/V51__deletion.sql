@@ -13,6 +13,7 @@ WITH scope AS (
         SELECT topic, 'rowlock.v_outbox_parked' AS place FROM rowlock.outbox_parked
         UNION SELECT s.topic, 'rowlock.v_sink_parked' FROM rowlock.sink AS s
             WHERE EXISTS (SELECT FROM rowlock.sink_parked AS p WHERE p.sink_id = s.id)
+        UNION SELECT topic, target_topic FROM rowlock.sink WHERE mode = 'inbox'
         UNION SELECT topic, target_table::text FROM rowlock.sink WHERE target_table IS NOT NULL
     ) AS found
     GROUP BY topic

@@ -81,7 +81,7 @@ public final class RecordDeletion {
                         .forEach(each -> AdminErrors.checkLeader(
                                 each.errorCode(),
                                 each.errorCode() == ErrorCode.POLICY_VIOLATION.code()
-                                        ? "its cleanup.policy must include delete. It must not have deletion.protection, or be copied by a link."
+                                        ? "the topic must not have deletion.protection or be copied by a link, and its cleanup.policy must include delete."
                                         : null,
                                 "delete records of " + new TopicPartition(topic.name(), each.partitionIndex()))));
     }

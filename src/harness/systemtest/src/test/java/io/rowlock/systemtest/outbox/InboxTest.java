@@ -9,6 +9,7 @@ import io.rowlock.client.admin.BrokerAddress;
 import io.rowlock.protocol.message.DescribeProblemsRequest;
 import io.rowlock.protocol.message.DescribeProblemsResponse;
 import io.rowlock.sql.InstallScript;
+import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Uni;
@@ -18,6 +19,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,6 +183,16 @@ class InboxTest extends TableFixture {
 
         awaitTaken("full", "a1");
         awaitInbox("full", "records, lag", "10000 1");
+
+        try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+            Clients.done(admin.deleteTopics(List.of("full")).all());
+        }
+        createTopic("full", 1);
+        send("full", 0, 1, "c=1");
+        awaitTaken("full", "a2");
+        shop.await(
+                "SELECT message FROM rowlock.v_sink_parked",
+                "The topic was deleted before the inbox had read its records from offset 10001 on");
         shop.run("SELECT rowlock.drop_inbox('full')");
     }
 

@@ -9,6 +9,7 @@ import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.util.Arrays;
 import java.util.List;
@@ -88,5 +89,10 @@ public final class UserCommand extends ClientCommand {
                     "The password is not UTF-8, so Kafka's clients could not send it: save it as UTF-8.");
         }
         return password;
+    }
+
+    @Override
+    protected String advice(ErrorCode error) {
+        return error == ErrorCode.RESOURCE_NOT_FOUND ? " See rowlock user list." : super.advice(error);
     }
 }

@@ -75,7 +75,6 @@ public abstract class ClientCommand {
             case UNKNOWN_TOPIC_OR_PARTITION -> " See rowlock topic list.";
             case GROUP_ID_NOT_FOUND -> " See rowlock group list.";
             case TRANSACTIONAL_ID_NOT_FOUND -> " See rowlock transaction list --all.";
-            case RESOURCE_NOT_FOUND -> " See rowlock user list.";
             case DUPLICATE_RESOURCE -> " See rowlock user set-password.";
             default -> "";
         };

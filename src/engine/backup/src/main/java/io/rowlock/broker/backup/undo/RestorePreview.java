@@ -16,7 +16,7 @@ final class RestorePreview {
         SavedTopic topic = found.get(0).topic();
         List<String> warnings = new ArrayList<>();
         if (!topic.complete()) {
-            warnings.add("The topic may have had records beyond these end offsets, which this backup lacks.");
+            warnings.add("The topic may have had later records, which this backup lacks.");
         }
         if (Boolean.parseBoolean(topic.settings().get(TieringConfigs.COPY_DISABLE.name()))) {
             warnings.add("The restore removes remote.log.copy.disable, so uploads continue.");

@@ -92,12 +92,25 @@ final class SinkPlan {
                             + " and call rowlock.materialize again");
         } else {
             recreated = true;
+            sink.positions().forEach(this::noteUnread);
         }
     }
 
-    /** Clients often create a deleted topic again. Until that one has records, the sink keeps the positions that a restore would need. */
-    boolean findsEmptySuccessor() {
-        return recreated && changes.positions().values().stream().allMatch(each -> each.endOffset() <= 0);
+    private void noteUnread(int partition, Position position) {
+        if (mode == Sink.Mode.INBOX && position.nextOffset() < position.endOffset()) {
+            changes.parked()
+                    .add(Parked.at(
+                            partition,
+                            position.nextOffset(),
+                            Reason.RECORDS_DELETED,
+                            "The topic was deleted before the inbox had read its records from offset "
+                                    + position.nextOffset() + " on"));
+        }
+    }
+
+    /** Clients often create a deleted topic again. Until the sink reads from that one, it keeps the positions that a restore would need. */
+    boolean keepsFormerPositions() {
+        return recreated && changes.positions().values().stream().allMatch(each -> each.nextOffset() <= 0);
     }
 
     /** A partition that was added after the backup begins at offset 0 if it is added again. */
@@ -120,7 +133,7 @@ final class SinkPlan {
                                 partition,
                                 end,
                                 Reason.RECORDS_DELETED,
-                                "The topic was restored after the sink had read its successor. The sink continues at offset "
+                                "The topic was restored after the sink had read from a re-created one. The sink continues at offset "
                                         + end + ", and skips any record that it had not read before the deletion"));
             }
         }

@@ -99,7 +99,8 @@ final class SinkSession {
 
     /** Any thread. */
     void report(AlertSink alerts) {
-        String name = "The sink of topic " + sink.topic() + " in outbox " + source;
+        String name = "The " + (sink.mode() == Sink.Mode.INBOX ? sink.target().topic() : "sink") + " of topic "
+                + sink.topic() + " in outbox " + source;
         String cause = problem;
         if (cause != null) {
             alerts.report(AlertKind.SINK_PROBLEM, sink.topic(), name + " waits: " + cause);
@@ -303,7 +304,7 @@ final class SinkSession {
             confirmedNanos = now;
             plan.confirmIdlePositions();
         }
-        if ((plan.changes.positions().isEmpty() || plan.findsEmptySuccessor())
+        if ((plan.changes.positions().isEmpty() || plan.keepsFormerPositions())
                 && plan.changes.retried().isEmpty()) {
             return CompletableFuture.completedFuture(Turn.IDLE);
         }
