@@ -3,6 +3,8 @@ package io.rowlock.broker.simulation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.state.ClusterEvent;
 import io.rowlock.broker.cluster.state.Effect;
@@ -24,6 +26,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -44,6 +47,10 @@ final class SiteApplication {
     private final Map<StateKind, List<String>> results = new EnumMap<>(StateKind.class);
 
     private final List<String> payments = new ArrayList<>();
+
+    /** The payments that the topic has had since the cluster supports inboxes. */
+    private final Set<String> offered = new TreeSet<>();
+
     private long sequence;
 
     SiteApplication(SimSite site) {
@@ -170,12 +177,11 @@ final class SiteApplication {
     /** Books the relayed payments as {@code rowlock.consume} does. */
     private void pay(SimSite site) {
         enqueuePayments(site);
-        site.await(
-                () -> database,
-                () -> database.isEmpty()
-                        && table.values().contains(sequence)
-                        && inbox.effects.contains(sequence)
-                        && inbox.isEmpty());
+        site.await(() -> database, () -> database.isEmpty() && table.values().contains(sequence));
+        if (FeatureLevels.finalizedIn(site.image()).isEnabled(Feature.RECOVERY)) {
+            site.await(() -> inbox.effects, () -> inbox.effects.contains(sequence) && inbox.isEmpty());
+            offered.addAll(site.read(PAYMENTS));
+        }
         long position = database.positions
                 .getOrDefault(PAYMENTS, new SimOutbox.Position(0, 0))
                 .nextOffset();
@@ -208,7 +214,11 @@ final class SiteApplication {
                 .map(value -> value + "=" + value)
                 .as("table")
                 .containsExactlyInAnyOrderElementsOf(payments);
-        assertThat(inbox.effects).as("inbox").containsExactlyInAnyOrderElementsOf(table.values());
+        assertThat(inbox.effects)
+                .map(value -> value + "=" + value)
+                .as("inbox")
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(offered);
         assertThat(GroupOverrides.of(site.image()).valuesOf(SiteGroups.WORKERS)).isEqualTo(WORKER_SETTINGS);
     }
 
