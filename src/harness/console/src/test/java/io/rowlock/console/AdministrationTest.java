@@ -5,10 +5,10 @@ import static org.openqa.selenium.Keys.ENTER;
 import static org.openqa.selenium.Keys.ESCAPE;
 import static org.openqa.selenium.Keys.TAB;
 
-import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -182,11 +182,21 @@ class AdministrationTest extends OnOneNode {
 
     @Test
     void retriesAndDiscardsTheHeldRecordOfAnInbox() throws SQLException {
-        OutboxDatabase database = new OutboxDatabase(node.postgres(), node.postgres());
-        database.run("SELECT rowlock.open_inbox('billing', 'bills', 1), rowlock.produce('bills', 'ada', 'due')");
-        database.await("SELECT rowlock.retry(id, NULL, 'No account') FROM rowlock.v_inbox_keys", "held");
-        String record = "record "
-                + database.query("SELECT id FROM rowlock.v_inbox_keys").get(0);
+        String record;
+        try (Connection connection = node.postgres().connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "SELECT rowlock.open_inbox('billing', 'bills', 1), rowlock.produce('bills', 'ada', 'due')");
+            record = Wait.await("the key is held")
+                    .until(
+                            () -> {
+                                try (ResultSet row = statement.executeQuery(
+                                        "SELECT id, rowlock.retry(id, NULL, 'No account') FROM rowlock.v_inbox_keys")) {
+                                    return row.next() ? "record " + row.getLong(1) : "";
+                                }
+                            },
+                            found -> !found.isEmpty());
+        }
 
         user.open(node, "/outboxes/cluster/inbox");
         user.seesRow("billing ada due 1 1 Held No account");
