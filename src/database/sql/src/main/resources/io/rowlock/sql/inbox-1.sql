@@ -10,7 +10,8 @@ CREATE TABLE IF NOT EXISTS rowlock.inbox (
     dead_letter_topic text,
     from_group text,
     creator text NOT NULL,
-    workers text[] NOT NULL DEFAULT '{}'
+    workers text[] NOT NULL DEFAULT '{}',
+    created_at timestamptz NOT NULL DEFAULT pg_catalog.now()
 );
 
 -- The records of a key form a list, and only its first record is ever removed. Each later one waits in one of two ways:
@@ -123,6 +124,26 @@ BEGIN
 END
 $$;
 
+-- Undoes inbox_take_over. The group's ordinary offsets are outdated, so it would repeat records without these positions.
+CREATE OR REPLACE FUNCTION rowlock.inbox_hand_back(box rowlock.inbox) RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '1s' AS $$
+BEGIN
+    -- A fenced consumer that retries would insert its row, and then wait for this fence.
+    LOCK rowlock.consumer_position IN SHARE ROW EXCLUSIVE MODE;
+    DELETE FROM rowlock.position_fence WHERE group_id = box.from_group AND topic = box.topic;
+    IF to_regclass('rowlock.cluster') IS NULL THEN
+        INSERT INTO rowlock.consumer_position (group_id, topic, partition_index, next_offset, topic_id, version)
+        SELECT box.from_group, box.topic, p.partition, p.next_offset, s.topic_id, 1
+        FROM rowlock.sink_position AS p JOIN rowlock.sink AS s ON s.id = p.sink_id WHERE s.id = box.sink_id;
+    ELSE
+        INSERT INTO rowlock.consumer_position (group_id, topic_id, partition_index, next_offset, max_epoch, ordinary_reset_at, updated_at)
+        SELECT box.from_group, s.topic_id, p.partition, p.next_offset, t.leader_epoch, now(), now()
+        FROM rowlock.sink_position AS p JOIN rowlock.sink AS s ON s.id = p.sink_id
+        JOIN rowlock.topic_partition AS t ON (t.topic_id, t.partition_index) = (s.topic_id, p.partition) WHERE s.id = box.sink_id;
+    END IF;
+END
+$$;
+
 CREATE OR REPLACE FUNCTION rowlock.open_inbox(
     name text, topic text, max_attempts integer DEFAULT 20, backoff interval DEFAULT '1 s', dead_letter_topic text DEFAULT NULL,
     from_group text DEFAULT NULL, start_offsets bigint[] DEFAULT NULL)
@@ -181,17 +202,24 @@ END
 $$;
 COMMENT ON FUNCTION rowlock.close_inbox IS 'Stops filling an inbox, which keeps its records and positions. False if it is not open';
 
-CREATE OR REPLACE FUNCTION rowlock.drop_inbox(name text) RETURNS void
+CREATE OR REPLACE FUNCTION rowlock.drop_inbox(name text, force boolean DEFAULT false) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     box rowlock.inbox := rowlock.inbox_find(name, true);
 BEGIN
+    PERFORM FROM rowlock.sink WHERE id = box.sink_id FOR UPDATE;
+    IF FOUND AND box.from_group IS NOT NULL THEN
+        IF force IS NOT TRUE AND EXISTS (SELECT FROM rowlock.inbox_record WHERE sink_id = box.sink_id) THEN
+            RAISE EXCEPTION 'Inbox "%" has records, which group "%" would skip', name, box.from_group
+                USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Close it and let its workers finish, or pass force => true.';
+        END IF;
+        PERFORM rowlock.inbox_hand_back(box);
+    END IF;
     DELETE FROM rowlock.sink WHERE id = box.sink_id;
-    DELETE FROM rowlock.position_fence WHERE group_id = box.from_group AND topic = box.topic AND FOUND;
     DELETE FROM rowlock.inbox_record WHERE sink_id = box.sink_id;
 END
 $$;
-COMMENT ON FUNCTION rowlock.drop_inbox IS 'Deletes an inbox with its records and positions';
+COMMENT ON FUNCTION rowlock.drop_inbox IS 'Deletes an inbox with its records, and returns its positions to its group';
 
 CREATE OR REPLACE FUNCTION rowlock.grant_inbox(name text, role_name name) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
@@ -270,5 +298,5 @@ END
 $$;
 
 -- An inbox gives a role the records of a topic, so only a new call of grant_access grants open_inbox. The others check the inbox's roles.
-REVOKE ALL ON FUNCTION rowlock.open_inbox, rowlock.inbox_find, rowlock.inbox_take_over FROM PUBLIC;
+REVOKE ALL ON FUNCTION rowlock.open_inbox, rowlock.inbox_find, rowlock.inbox_take_over, rowlock.inbox_hand_back FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION rowlock.close_inbox, rowlock.drop_inbox, rowlock.grant_inbox, rowlock.revoke_inbox TO PUBLIC;

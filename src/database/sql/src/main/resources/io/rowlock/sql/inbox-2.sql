@@ -88,7 +88,17 @@ LANGUAGE plpgsql ROWS 1 SECURITY DEFINER SET search_path = pg_catalog, pg_temp S
 SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
     head rowlock.inbox_record := rowlock.inbox_next((rowlock.inbox_find(name, false)).sink_id);
+    obstacle text;
 BEGIN
+    IF head.id IS NULL THEN
+        -- An inbox that no node can fill looks idle. A missing topic is no fault, because the application may create it later.
+        SELECT s.problem INTO obstacle FROM rowlock.inbox AS i JOIN rowlock.sink AS s ON s.id = i.sink_id
+        WHERE i.name = $1 AND i.created_at < now() - interval '30 s' AND s.problem NOT LIKE '%does not exist'
+            AND NOT EXISTS (SELECT FROM rowlock.sink_position WHERE sink_id = s.id AND end_offset >= 0);
+        IF FOUND THEN
+            RAISE EXCEPTION 'No node fills inbox "%": %', name, obstacle USING HINT = 'Is this database attached to the cluster?';
+        END IF;
+    END IF;
     SET LOCAL synchronous_commit = off;
     RETURN QUERY UPDATE rowlock.inbox_record SET due = clock_timestamp() + interval '10 s', is_reserved = true,
         last_error = CASE WHEN is_reserved THEN 'A worker neither committed the record nor reported a failure' ELSE last_error END

@@ -1,5 +1,4 @@
 -- Fences a group whose positions an inbox has taken over. The inbox deletes them, so only the insertion of a position needs a check.
--- This part precedes those that lock the outbox, because a consumer's transaction also locks its position first.
 
 CREATE TABLE IF NOT EXISTS rowlock.position_fence (group_id text, topic text, PRIMARY KEY (group_id, topic));
 
@@ -36,16 +35,28 @@ END
 $$;
 REVOKE ALL ON FUNCTION rowlock.position_lock_key, rowlock.position_check_fence FROM PUBLIC;
 
+-- Like install_lock of columns-1.sql. If that part is still to run, this also takes its locks: a transaction that has produced
+-- would otherwise wait here for its position, while that part waits for its outbox. The last attempt leaves them to it, which names the blockers.
 DO $$
 DECLARE
     callers_timeout text := pg_catalog.current_setting('lock_timeout');
 BEGIN
-    IF NOT EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = 'rowlock.consumer_position'::regclass::oid AND tgname = 'check_fence') THEN
-        SET LOCAL lock_timeout = '2s';
-        CREATE TRIGGER check_fence AFTER INSERT ON rowlock.consumer_position FOR EACH ROW EXECUTE FUNCTION rowlock.position_check_fence();
-        PERFORM pg_catalog.set_config('lock_timeout', callers_timeout, true);
+    IF EXISTS (SELECT FROM pg_catalog.pg_trigger WHERE tgrelid = 'rowlock.consumer_position'::regclass::oid AND tgname = 'check_fence') THEN
+        RETURN;
     END IF;
-EXCEPTION WHEN lock_not_available THEN
+    FOR attempt IN 1 .. 6 LOOP
+        BEGIN
+            PERFORM pg_catalog.set_config('lock_timeout', (attempt * 100)::text, true);
+            CREATE TRIGGER check_fence AFTER INSERT ON rowlock.consumer_position FOR EACH ROW EXECUTE FUNCTION rowlock.position_check_fence();
+            IF pg_catalog.to_regproc('rowlock.install_lock') IS NULL AND attempt < 6 THEN
+                LOCK rowlock.v_sinks, rowlock.v_sink_parked, rowlock.sink, rowlock.scheduled, rowlock.outbox_batch, rowlock.outbox;
+            END IF;
+            PERFORM pg_catalog.set_config('lock_timeout', callers_timeout, true);
+            RETURN;
+        EXCEPTION WHEN lock_not_available OR deadlock_detected THEN
+            PERFORM pg_catalog.pg_sleep(0.3);
+        END;
+    END LOOP;
     RAISE EXCEPTION 'The upgrade must lock rowlock.consumer_position, but a transaction that has called rowlock.consume is still open'
         USING ERRCODE = 'lock_not_available', HINT = 'Run it again when that transaction has ended.';
 END

@@ -182,7 +182,7 @@ abstract class ConsumeContract {
 
     @AfterEach
     void dropInboxes() {
-        query("SELECT rowlock.drop_inbox(name) FROM rowlock.inbox");
+        query("SELECT rowlock.drop_inbox(name, true) FROM rowlock.inbox");
     }
 
     /** Closes the inbox, so that no node moves its positions. */
@@ -206,6 +206,29 @@ abstract class ConsumeContract {
         }
         assertThatThrownBy(() -> consume("6")).hasMessageStartingWith("RL005");
         assertThat(query("SELECT rowlock.consume('other', 't', 0, 6)")).isEqualTo("t");
+
+        query("SELECT rowlock.drop_inbox('i')");
+        assertThat(
+                        query(
+                                "SELECT string_agg(next_offset::text, ' ' ORDER BY partition) FROM rowlock.v_positions WHERE group_id = 'g'"))
+                .isEqualTo(starts);
+        assertThat(consume("6")).isTrue();
+    }
+
+    @Test
+    void anInboxThatNoNodeFillsIsAnErrorForItsWorkers() {
+        switchToAnInbox();
+        query("UPDATE rowlock.inbox SET created_at = now() - interval '1 min'");
+        assertThatThrownBy(() -> query("SELECT rowlock.inbox_reserve('i')"))
+                .hasMessageContaining("No node fills inbox");
+    }
+
+    @Test
+    void anInboxWithRecordsDoesNotReturnToItsGroup() {
+        switchToAnInbox();
+        query(
+                "INSERT INTO rowlock.inbox_record (id, sink_id, record_offset, record_millis, partition, size) SELECT 1, sink_id, 0, 0, 0, 0 FROM rowlock.inbox");
+        assertThatThrownBy(() -> query("SELECT rowlock.drop_inbox('i')")).hasMessageContaining("would skip");
     }
 
     @Test

@@ -40,6 +40,9 @@ public final class InboxChannel implements Inbound {
 
     private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
 
+    /** Longer than a record needs to return after a failed take. */
+    private static final Duration DISTRUST = Duration.ofSeconds(30);
+
     /** About 6 s of backoff. */
     private static final int FAILURES_UNTIL_STALL = 6;
 
@@ -58,6 +61,7 @@ public final class InboxChannel implements Inbound {
     /** Completes when the database has the outcome of the last message. */
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
+    private volatile long distrustedUntilNanos = System.nanoTime();
     private volatile boolean isClosed;
     private boolean isOpen;
     private int failures;
@@ -102,8 +106,11 @@ public final class InboxChannel implements Inbound {
                 .completionStage(settled.copy())
                 .chain(this::reserve)
                 .chain(found -> {
-                    failures = 0;
-                    health.stall(null);
+                    // A reservation proves nothing while every take fails.
+                    if (System.nanoTime() - distrustedUntilNanos >= 0) {
+                        failures = 0;
+                        health.stall(null);
+                    }
                     idleMillis = found.isEmpty() ? Inbox.idleMillis(idleMillis) : 0;
                     return found.map(this::deliver).orElseGet(() -> pause(idleMillis));
                 })
@@ -136,7 +143,15 @@ public final class InboxChannel implements Inbound {
                     metrics.oldest(null);
                     return claim.settle(nacked);
                 })
-                .thenCompose(Uni::subscribeAsCompletionStage);
+                .thenCompose(Uni::subscribeAsCompletionStage)
+                .whenComplete((done, failure) ->
+                        distrustedUntilNanos = System.nanoTime() + (failure == null ? 0 : DISTRUST.toNanos()));
+        if (isClosed) {
+            // The record returns when its reservation ends, without a counted attempt.
+            claim.abandon();
+            processed.complete(null);
+            return Uni.createFrom().nothing();
+        }
         return decoder.decodeOnWorker(List.of(record))
                 .<Optional<Message<?>>>map(decoded -> Optional.of(factory.message(
                         record,

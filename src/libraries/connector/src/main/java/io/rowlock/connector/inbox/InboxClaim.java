@@ -74,6 +74,15 @@ final class InboxClaim implements ClaimAttempt {
         isDone = true;
     }
 
+    void abandon() {
+        isDone = true;
+    }
+
+    @Override
+    public boolean countsAttempts() {
+        return true;
+    }
+
     @Override
     public void failedEarly(Throwable cause) {
         problem = cause;

@@ -35,6 +35,11 @@ public interface ClaimAttempt {
 
     void committed();
 
+    /** Whether it must learn of each rollback. A position shows one by itself, with the next record. */
+    default boolean countsAttempts() {
+        return false;
+    }
+
     /** Notes a failure before the method's body. The records are not at fault, so the failure strategy must not see it. */
     void failedEarly(Throwable problem);
 }

@@ -99,6 +99,10 @@ public final class SqlMethods {
         Object result;
         try {
             result = body.call();
+            if (claims != null && claims.countsAttempts()) {
+                // After an SQL error that the body has caught, PostgreSQL rolls back, but JTA reports a commit.
+                ((JdbcDatabase) claims.database()).inCurrentTransaction(session -> session.test("SELECT true"));
+            }
         } catch (Exception e) {
             if (claims != null) {
                 // JTA commits after a checked exception, which would skip the record.
