@@ -32,6 +32,8 @@ class BucketOutageTest {
 
         site.bucket.setFailures(site.node, 0);
         site.awaitBackup();
+        // The store has the manifest before the node has read it.
+        site.advance(1);
         assertThat(site.problems()).singleElement().asString().contains("data-loss", "offsets 1 to 1");
         // The index ends with the gap while this record is only on disk.
         site.bucket.stall(site.node, 500);
