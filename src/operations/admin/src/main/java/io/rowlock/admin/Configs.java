@@ -82,6 +82,13 @@ public final class Configs {
 
     /** Counts the records that the changes would delete. Each must set or delete a value. */
     public DeletionPreview preview(List<AlterableConfig> changes) {
+        return changes.stream().anyMatch(each -> DeletionPreview.canDelete(each.name()))
+                ? checkAndPreview(changes)
+                : new DeletionPreview(0, 0, 0, true);
+    }
+
+    /** Like {@link #preview}, but the nodes also check the rights and values of changes that delete nothing. */
+    public DeletionPreview checkAndPreview(List<AlterableConfig> changes) {
         PreviewConfigsRequest request = new PreviewConfigsRequest()
                 .setResourceType(type)
                 .setResourceName(name)

@@ -20,13 +20,13 @@ public record DeletionPreview(long records, long bucketRecords, long compactedRe
     private static final Pattern DELETING =
             Pattern.compile("(log\\.)?(retention\\..*|cleanup\\.policy)|remote\\.storage\\.enable");
 
+    static boolean canDelete(String setting) {
+        return DELETING.matcher(setting).matches();
+    }
+
     /** Throws the error that the change would get. A node that is down, or lacks the API, only makes the result incomplete. */
     static DeletionPreview of(
             AdminSession session, Supplier<List<Integer>> nodes, PreviewConfigsRequest request, String action) {
-        if (request.configs().stream()
-                .noneMatch(each -> DELETING.matcher(each.name()).matches())) {
-            return new DeletionPreview(0, 0, 0, true);
-        }
         List<PreviewConfigsResponse> responses = nodes.get().stream()
                 .map(node -> session.sendAsync(node, request, PreviewConfigsResponse.class)
                         .handle((response, failure) -> Optional.ofNullable(response)))

@@ -127,7 +127,7 @@ public final class ConfigRoutes {
     private static void servePreview(OperationBuilder post, Function<Call, Configs> configs) {
         post.accepts(ConfigChanges.class)
                 .returns(200, ConfigPreview.class, "The records that the changes would delete.", (call, body) -> {
-                    DeletionPreview found = configs.apply(call).preview(changes(body));
+                    DeletionPreview found = configs.apply(call).checkAndPreview(changes(body));
                     return new ConfigPreview(
                             found.records(),
                             found.bucketRecords(),
