@@ -42,6 +42,28 @@ public final class IncomingRecord {
         this.deliveryCount = deliveryCount;
     }
 
+    /** Returns a record that was stored outside its topic, as in an inbox. It has a creation time, and no topic id or leader epoch. */
+    public static IncomingRecord of(
+            TopicPartition partition,
+            long offset,
+            long timestampMillis,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<RecordHeader> headers,
+            int deliveryCount) {
+        return new IncomingRecord(
+                partition,
+                null,
+                offset,
+                -1,
+                timestampMillis,
+                TimestampType.CREATE_TIME,
+                key,
+                value,
+                List.copyOf(headers),
+                deliveryCount);
+    }
+
     public String topic() {
         return partition.topic();
     }

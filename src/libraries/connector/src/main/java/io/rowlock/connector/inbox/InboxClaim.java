@@ -3,13 +3,11 @@ package io.rowlock.connector.inbox;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.client.TopicPartition;
-import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.connector.sql.ClaimAttempt;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
 import io.rowlock.positions.SqlSession;
-import io.rowlock.protocol.record.TimestampType;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletionStage;
@@ -35,20 +33,16 @@ final class InboxClaim implements ClaimAttempt {
     }
 
     IncomingRecord incoming() {
-        return ApiAccess.get()
-                .incomingRecord(
-                        new TopicPartition(inbox.topic(), record.partition()),
-                        null,
-                        record.offset(),
-                        -1,
-                        record.timestamp(),
-                        TimestampType.CREATE_TIME,
-                        record.key(),
-                        record.value(),
-                        record.headers().stream()
-                                .map(each -> new RecordHeader(each.name(), each.value()))
-                                .toList(),
-                        record.attempts() + 1);
+        return IncomingRecord.of(
+                new TopicPartition(inbox.topic(), record.partition()),
+                record.offset(),
+                record.timestamp(),
+                record.key(),
+                record.value(),
+                record.headers().stream()
+                        .map(each -> new RecordHeader(each.name(), each.value()))
+                        .toList(),
+                record.attempts() + 1);
     }
 
     @Override
