@@ -18,7 +18,7 @@ export function deletedTopicsPage(scope) {
   const restores = scope.resource(() => api('/topic-restores'))
   return () => html`
     ${pageHeader({ title: 'Deleted topics', summary: 'The bucket keeps a deleted topic until it expires. A restored one appears among the topics.' })}
-    ${restores.data?.items.length ? card('Restores', restoreTable(restores.data.items)) : nothing}
+    ${restores.value?.items.length ? card('Restores', restoreTable(restores.value.items)) : nothing}
     ${pagedList(topics, {
       label: 'Deleted topics',
       key: topic => topic.id,
