@@ -96,6 +96,16 @@ final class PartitionCheck {
         long first = segments.isEmpty() ? checkpointedStart : segments.get(0).baseOffset();
         long end =
                 segments.isEmpty() ? first : segments.get(segments.size() - 1).endOffset();
+        if (!swapping
+                && epochs != null
+                && SegmentGaps.lacksFirstSegments(first, checkpointedStart, recoveryPoint, epochs::epochOf)) {
+            findings.add(Finding.damage(
+                    directory,
+                    -1,
+                    checkpointedStart,
+                    "the segments below offset " + first + " are missing",
+                    SegmentGaps.FIRST_SEGMENTS_REMEDY));
+        }
         checkGaps(results);
         checkEndOffset(segments, end);
         return new PartitionReport(

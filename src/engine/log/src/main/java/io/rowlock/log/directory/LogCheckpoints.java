@@ -28,7 +28,7 @@ record LogCheckpoints(
                         "After a crash, every log is checked from its start"),
                 loadOrEmpty(
                         disk,
-                        root.resolve("log-start-offset-checkpoint"),
+                        root.resolve(CheckpointFile.LOG_STARTS),
                         "Each log starts with its first segment, so records deleted from that segment are readable again"),
                 loadOrEmpty(
                         disk,

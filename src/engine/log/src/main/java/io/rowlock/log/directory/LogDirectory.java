@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's data directory. Holds its lock, and opens and deletes its logs. The files have Kafka's
- * names and formats. Thread-safe, and not on a hot path.
+ * names. Thread-safe, and not on a hot path.
  */
 public final class LogDirectory implements AutoCloseable {
 
@@ -250,6 +250,7 @@ public final class LogDirectory implements AutoCloseable {
             throws IOException {
         caseConflicts.claim(partition);
         journal.release(directories.path(partition));
+        restoreFormerTopicId(partition, topicId);
         LogOpenContext context = registry.beforeOpen(partition, unsyncedAtStart.contains(topicId), journal);
         Path directory = directories.path(partition);
         PartitionLog log;
@@ -271,6 +272,18 @@ public final class LogDirectory implements AutoCloseable {
         }
         registry.afterOpen(partition, topicId, log);
         return log;
+    }
+
+    /** A deleted topic's log that has lost its topic id would otherwise become a replica of the next topic with that name. */
+    private void restoreFormerTopicId(TopicPartition partition, UUID topicId) throws IOException {
+        UUID former = registry.certainTopicId(partition);
+        Path directory = directories.path(partition);
+        if (former != null
+                && !former.equals(topicId)
+                && directories.segmentBytes(partition) > 0
+                && PartitionMetadataFile.read(disk, directory) == null) {
+            PartitionMetadataFile.createOrVerify(disk, directory, former);
+        }
     }
 
     /**

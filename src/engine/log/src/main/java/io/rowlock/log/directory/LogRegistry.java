@@ -23,8 +23,8 @@ public final class LogRegistry {
 
     private static final System.Logger LOG = System.getLogger(LogDirectory.class.getName());
 
-    /** The longest checkpoint line: a topic name of 249 characters, 2 numbers, 2 spaces and a line feed. */
-    private static final int CHECKPOINT_LINE_BYTES = 249 + 10 + 19 + 3;
+    /** The longest checkpoint line: a topic name of 249 characters, 2 numbers, a checksum, 3 spaces and a line feed. */
+    private static final int CHECKPOINT_LINE_BYTES = 249 + 10 + 19 + 9 + 4;
 
     /** More truncations than an open log ever has, so that the counters of different logs never overlap. */
     private static final long TRUNCATIONS_PER_LOG = 1L << 32;
@@ -99,6 +99,13 @@ public final class LogRegistry {
 
     synchronized @Nullable UUID listedTopicId(TopicPartition partition) {
         return inventory.topicId(partition);
+    }
+
+    /** Like {@link #listedTopicId}, but null if a power loss may have dropped a later line, together with that log's own topic id. */
+    synchronized @Nullable UUID certainTopicId(TopicPartition partition) {
+        return inventory.isComplete() || checkpoints.recoveryPoints().get(partition) > 0
+                ? inventory.topicId(partition)
+                : null;
     }
 
     /** Closes the log and throws if segments were removed from its middle. */

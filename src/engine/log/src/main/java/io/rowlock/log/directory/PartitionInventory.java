@@ -132,6 +132,11 @@ final class PartitionInventory {
         return entry == null ? null : entry.topicId();
     }
 
+    /** Whether no power loss can have dropped lines. */
+    boolean isComplete() {
+        return samePageCache;
+    }
+
     /** Whether the log had more segments than this at its last checkpoint. */
     boolean hadMoreSegments(TopicPartition partition, int segments) {
         Entry entry = logs.get(partition);

@@ -103,14 +103,9 @@ public final class LogRecovery {
             return createEmpty(context.logStartOffset());
         }
         long logStart = Math.max(context.logStartOffset(), bases.get(0));
-        if (context.cleanShutdown() && logStart > context.logStartOffset()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0} starts at offset {1}, but its checkpoint says {2}. If its first segments were removed, their records"
-                            + " are lost to this replica.",
-                    directory,
-                    Long.toString(logStart),
-                    Long.toString(context.logStartOffset()));
+        if (SegmentGaps.lacksFirstSegments(bases.get(0), context.logStartOffset(), trustedOffset, epochs::epochOf)) {
+            throw new IOException("the segments below offset " + logStart + " are missing from " + directory + ": "
+                    + SegmentGaps.FIRST_SEGMENTS_REMEDY);
         }
         if (epochs.isEmpty()
                 || (epochs.firstStartOffset() > logStart

@@ -11,14 +11,28 @@ import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongToIntFunction;
 
-/** Finds segments that were removed from the middle of a log. Each segment ends where the next begins, also after compaction. */
+/** Finds segments that were removed from the start or the middle of a log. Each segment ends where the next begins, also after compaction. */
 public final class SegmentGaps {
 
     /** The largest relative offset of a segment, less room for the offsets of the batch behind the hole. */
     private static final long HOLE_WIDTH_MIN = Integer.MAX_VALUE - (1L << 27);
 
+    public static final String FIRST_SEGMENTS_REMEDY =
+            "restore them, or move the partition's directory away if another replica is in sync."
+                    + " To give up their records on all replicas, delete its " + LogFiles.EPOCHS;
+
     private SegmentGaps() {}
+
+    /**
+     * Whether the checkpoint and the leader epochs both know of synced records before the first segment. As a leader, such a replica would
+     * make the others delete those records too. Either file alone can be outdated or lost.
+     */
+    public static boolean lacksFirstSegments(
+            long firstBase, long logStart, long recoveryPoint, LongToIntFunction epochOf) {
+        return logStart < Math.min(firstBase, recoveryPoint) && epochOf.applyAsInt(firstBase - 1) >= 0;
+    }
 
     /**
      * Reads the last index entry of each closed segment and the batches after it. Ignores other damage than a gap, and

@@ -10,12 +10,14 @@ import io.rowlock.log.LogConfig;
 import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.check.DirectoryCheck;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.file.InconsistentTopicIdException;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.ports.DiskFile;
+import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
@@ -163,6 +165,54 @@ class AlteredDirectoryTest {
         remove(".index");
         assertThatThrownBy(() -> open(start())).hasMessageContaining("offsets 10 to 19 are missing");
         assertThat(disk.exists(LogFiles.log(LOG, 20))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLogWithoutItsFirstSegmentOpensOnlyAfterARepairOrADecision(boolean restores) throws IOException {
+        run(true);
+        byte[] segment = disk.readAll(LogFiles.log(LOG, 0));
+        remove("00000000000000000000.");
+        assertThat(new DirectoryCheck(disk, ROOT)
+                        .run(any -> true, Runnable::run)
+                        .toString())
+                .contains("below offset 10 are missing");
+        for (int start = 0; start < 2; start++) {
+            assertThatThrownBy(() -> open(start())).hasMessageContaining("below offset 10 are missing");
+        }
+        if (restores) {
+            disk.replace(LogFiles.log(LOG, 0), segment);
+        } else {
+            remove(LogFiles.EPOCHS);
+        }
+        assertThat(open(start()).view().logStartOffset()).isEqualTo(restores ? 0 : 10);
+    }
+
+    @Test
+    void noFlippedBitInItsCheckpointRaisesTheLogStart() throws IOException {
+        run(true);
+        start().registry().raiseLogStarts(List.of(new LogStartUpdate(PARTITION, 12, 0)));
+        open(start()).close(true);
+        Path file = ROOT.resolve(CheckpointFile.LOG_STARTS);
+        try (QuietLog quiet = new QuietLog("io.rowlock")) {
+            for (int bit = 0; bit < 8 * disk.readAll(file).length; bit++) {
+                SimDisk copy = disk.copy(3);
+                copy.flipBit(file, bit / 8, bit % 8);
+                LogDirectory directory =
+                        LogDirectory.open(new LogEnvironment(copy, new SimClock(), new SimRandom(4)), ROOT);
+                assertThat(open(directory).view().logStartOffset()).isIn(10L, 12L);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLogWithoutItsTopicIdIsNotTakenForTheNextTopicOfItsName(boolean cleanShutdown) throws IOException {
+        run(cleanShutdown);
+        remove(LogFiles.METADATA);
+        assertThatThrownBy(() ->
+                        start().openLog(PARTITION, new UUID(3, 4), LogConfig.DEFAULT, ProducerStateConfig.DEFAULT))
+                .isInstanceOf(InconsistentTopicIdException.class);
     }
 
     @Test

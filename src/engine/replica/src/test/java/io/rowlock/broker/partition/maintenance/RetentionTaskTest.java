@@ -86,7 +86,7 @@ class RetentionTaskTest {
     private String durableStarts() throws IOException {
         try {
             Path file = SimulatedPartitions.ROOT.resolve("log-start-offset-checkpoint");
-            return new String(node.disk.readAll(file), StandardCharsets.UTF_8);
+            return new String(node.disk.readAll(file), StandardCharsets.UTF_8).replaceAll(" x\\p{XDigit}+", "");
         } catch (NoSuchFileException none) {
             return "";
         }
