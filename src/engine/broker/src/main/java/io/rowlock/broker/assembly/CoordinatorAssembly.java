@@ -1,5 +1,6 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.ProducerIdAllocator;
 import io.rowlock.broker.api.transaction.TransactionApis;
 import io.rowlock.broker.cluster.demotion.Demotion;
@@ -91,6 +92,12 @@ public final class CoordinatorAssembly implements FeatureAssembly {
     @Override
     public void read(MetricSink sink) {
         transactions.coordinator().read(sink);
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        groups.report(alerts);
+        transactions.coordinator().report(alerts);
     }
 
     /** Completes when the groups and transactional ids of this node's slots are loaded. */

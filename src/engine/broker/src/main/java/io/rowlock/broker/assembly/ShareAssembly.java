@@ -25,6 +25,7 @@ public final class ShareAssembly implements FeatureAssembly {
     private final BrokerContext node;
     private final GroupCoordinator groups;
     private final ShareApis shareApis;
+    private final SharePartitions shares;
 
     public ShareAssembly(BrokerContext node, CoordinatorAssembly coordinators, AutoTopicCreation autoCreation) {
         this.node = node;
@@ -41,7 +42,7 @@ public final class ShareAssembly implements FeatureAssembly {
                 node.peers(),
                 readers,
                 node.clock()));
-        SharePartitions shares = new SharePartitions(new SharePartitions.Environment(
+        this.shares = new SharePartitions(new SharePartitions.Environment(
                 node.partitions(),
                 node.stores().groups().shares(),
                 deadLetters,
@@ -71,6 +72,7 @@ public final class ShareAssembly implements FeatureAssembly {
 
     @Override
     public void report(AlertSink alerts) {
+        shares.report(alerts);
         deadLetters.forEachFailure((topic, message) -> alerts.report(AlertKind.DEAD_LETTERS_FAILING, topic, message));
     }
 }

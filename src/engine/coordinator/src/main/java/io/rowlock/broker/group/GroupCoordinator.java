@@ -1,5 +1,6 @@
 package io.rowlock.broker.group;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.coordinator.queue.OperationQueue;
 import io.rowlock.broker.coordinator.slot.CoordinatorCluster;
@@ -446,5 +447,9 @@ public final class GroupCoordinator {
         GroupShard shard = shard(slot);
         shard.owner().execute(() -> shard.loadIfUnknown(groupId, slot, () -> loaded.complete(null)));
         return loaded;
+    }
+
+    public void report(AlertSink alerts) {
+        shards.forEach(shard -> shard.queue().report(alerts));
     }
 }

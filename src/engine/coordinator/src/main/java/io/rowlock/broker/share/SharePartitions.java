@@ -1,5 +1,6 @@
 package io.rowlock.broker.share;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
@@ -172,5 +173,9 @@ public final class SharePartitions {
         metrics.read(sink);
         environment.deadLetters().read(sink);
         sink.value(BrokerMetrics.SHARE_PARTITIONS, cached.size());
+    }
+
+    public void report(AlertSink alerts) {
+        store.report(alerts);
     }
 }

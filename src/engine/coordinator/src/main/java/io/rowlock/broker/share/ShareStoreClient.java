@@ -1,5 +1,8 @@
 package io.rowlock.broker.share;
 
+import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.cluster.store.StatementTimedOutException;
+import io.rowlock.broker.coordinator.queue.LastTimeout;
 import io.rowlock.broker.coordinator.store.share.SharePartitionKey;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore.Outcome;
@@ -39,6 +42,8 @@ final class ShareStoreClient {
     private final ShareStateStore store;
     private final Scheduler scheduler;
     private final OutageLogger outage;
+    private final LastTimeout lastTimeout = new LastTimeout();
+    private final Clock clock;
     private final Batcher<SharePartitionLoader> takeovers;
     private final Batcher<SharePartition> writes;
     private final Batcher<SharePartition> reads;
@@ -46,6 +51,7 @@ final class ShareStoreClient {
     ShareStoreClient(ShareStateStore store, Executor executor, Clock clock, Scheduler scheduler) {
         this.store = store;
         this.scheduler = scheduler;
+        this.clock = clock;
         this.outage = new OutageLogger(clock, LOG, "Storing the state of share groups");
         this.takeovers = new Batcher<>(BATCH_SIZE_MAX, Function.identity(), executor, this::takeOver);
         this.writes = new Batcher<>(BATCH_SIZE_MAX, Function.identity(), executor, this::write);
@@ -121,7 +127,7 @@ final class ShareStoreClient {
             return;
         }
         Stages.call(call).whenComplete((result, failure) -> {
-            log(failure);
+            log(batcher.equals(reads) ? "read" : "write", failure);
             if (failure != null) {
                 batch.forEach(item -> Stages.runCallback(() -> onFailure.accept(item)));
                 batcher.retry(batch, scheduler);
@@ -134,15 +140,23 @@ final class ShareStoreClient {
         });
     }
 
-    private synchronized void log(@Nullable Throwable failure) {
+    private synchronized void log(String operation, @Nullable Throwable failure) {
         if (failure == null) {
             outage.succeeded();
+            lastTimeout.onPersisted(operation);
         } else {
             outage.failed(failure);
+            if (Stages.cause(failure) instanceof StatementTimedOutException) {
+                lastTimeout.onTimeout(operation, failure, clock.monotonicNanos());
+            }
         }
     }
 
     private static Map<SharePartitionKey, Stored> byKey(List<Stored> found) {
         return found.stream().collect(Collectors.toMap(Stored::key, Function.identity()));
+    }
+
+    void report(AlertSink alerts) {
+        lastTimeout.report(alerts, clock.monotonicNanos());
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.transaction;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.config.TransactionSettings;
 import io.rowlock.broker.coordinator.slot.SlotManager;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
@@ -172,5 +173,9 @@ public final class TransactionCoordinator {
 
     private TransactionShard shardOf(String transactionalId) {
         return shards.get(CoordinatorSlots.shardOf(transactionalId, shards.size()));
+    }
+
+    public void report(AlertSink alerts) {
+        shards.forEach(shard -> shard.queue().report(alerts));
     }
 }

@@ -16,6 +16,9 @@ public enum AlertKind {
     ROLL_CALL(
             Severity.CRITICAL,
             "Resolve this first: it also causes lease-lost and offline-partitions. See docs/manage/postgresql-failover.md."),
+    COMMITS_FAILING(
+            Severity.CRITICAL,
+            "End the PostgreSQL session that holds the lock, or reduce the load. See docs/manage/troubleshooting.md."),
     DISK_FULL(Severity.CRITICAL, "Enlarge the disk, or move partitions. See docs/manage/troubleshooting.md."),
     SLOW_DISK(Severity.WARNING, "Check the disk and its limits, or replace it. See docs/manage/sick-nodes.md."),
     NODE_DEMOTED(

@@ -9,6 +9,7 @@ import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -64,6 +65,9 @@ class GroupLockedRowTest {
                 }
             }
             assertThat(waiting).isNotDone();
+            Wait.until(
+                    "doctor lists it",
+                    () -> node.run("doctor", "-b", node.bootstrap()).out().contains("commits-failing"));
             sql.rollback();
             waiting.join();
             assertThat(locked.committed(Set.of(partition))).isEqualTo(offset(partition, 2));

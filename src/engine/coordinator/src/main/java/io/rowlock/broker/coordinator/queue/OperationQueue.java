@@ -1,5 +1,6 @@
 package io.rowlock.broker.coordinator.queue;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
@@ -72,6 +73,7 @@ public final class OperationQueue {
     private final LongSupplier nowNanos;
     private final Shard shard;
     private final SlowKeys slow = new SlowKeys();
+    private final LastTimeout lastTimeout = new LastTimeout();
 
     private final OperationBacklog waiting;
     private List<StoreOperation> inFlight = List.of();
@@ -130,6 +132,11 @@ public final class OperationQueue {
 
     public boolean isIdle() {
         return waiting.isEmpty() && inFlight.isEmpty();
+    }
+
+    /** Any thread. */
+    public void report(AlertSink alerts) {
+        lastTimeout.report(alerts, nowNanos.getAsLong());
     }
 
     // Pauses
@@ -255,6 +262,7 @@ public final class OperationQueue {
             waiting.release(operation);
             if (operation.locksRows()) {
                 slow.onPersisted(operation.key());
+                lastTimeout.onPersisted(operation.key());
             }
             Stages.runCallback(() -> {
                 if (lost.contains(operation.slot())) {
@@ -298,6 +306,7 @@ public final class OperationQueue {
         }
         StoreOperation only = batch.get(0);
         long now = nowNanos.getAsLong();
+        lastTimeout.onTimeout(only.key(), cause, now);
         if (!slow.recordTimeout(only.key(), now - sentAtNanos, now)) {
             return false;
         }

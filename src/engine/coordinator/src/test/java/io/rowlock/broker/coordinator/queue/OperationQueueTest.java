@@ -3,6 +3,7 @@ package io.rowlock.broker.coordinator.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
+import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.protocol.ErrorCode;
@@ -10,6 +11,7 @@ import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimOwner;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimScheduler;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationQueueTest implements OperationQueue.Shard {
     private final SimClock clock = new SimClock();
@@ -62,6 +66,32 @@ class OperationQueueTest implements OperationQueue.Shard {
         commit("a");
 
         assertThat(statements).containsExactly("a", "a");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTimeoutIsAProblemUntilItsGroupCommitsOrGivesUp(boolean commits) {
+        commit("a");
+        running.completeExceptionally(new StatementTimedOutException("lock timeout", new SQLException()));
+        owner.runAll();
+        scheduler.advance(Duration.ofSeconds(61));
+        commit("b");
+        finishStatement();
+        assertThat(problems()).singleElement().asString().endsWith("lock timeout");
+
+        if (commits) {
+            commit("a");
+            finishStatement();
+        } else {
+            scheduler.advance(Duration.ofMinutes(1));
+        }
+        assertThat(problems()).isEmpty();
+    }
+
+    private List<String> problems() {
+        List<String> messages = new ArrayList<>();
+        queue.report((kind, topic, message) -> messages.add(message));
+        return messages;
     }
 
     private void finishStatement() {
@@ -118,7 +148,7 @@ class OperationQueueTest implements OperationQueue.Shard {
 
         @Override
         public void fail(ErrorCode error) {
-            throw new AssertionError(error);
+            assertThat(error).isEqualTo(OperationQueue.TRY_AGAIN);
         }
     }
 }

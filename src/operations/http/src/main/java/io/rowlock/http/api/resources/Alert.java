@@ -14,6 +14,7 @@ record Alert(
                     "node-unreachable",
                     "lease-lost",
                     "roll-call",
+                    "commits-failing",
                     "disk-full",
                     "slow-disk",
                     "node-demoted",
