@@ -18,7 +18,9 @@ import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -84,7 +86,9 @@ public final class RestoreRules {
         EntryRestoreRules.onTimelineJoined(tx, node, seen, knowsMore);
         List<String> nameTaken = List.of();
         if (knowsMore) {
-            nameTaken = new RestoreRules(tx, seen, check, image, true).restoreTopics();
+            RestoreRules rules = new RestoreRules(tx, seen, check, image, true);
+            nameTaken = rules.restoreTopics();
+            rules.reportReplaced(nameTaken);
             tx.add(new MetadataChange.RecoveryExtended());
         }
         RecoveryStatus status = tx.read().recoveryStatus();
@@ -146,6 +150,7 @@ public final class RestoreRules {
                                         + " lost the commits after metadata version "
                                         + check.current().version() + ", and continues at version " + version
                                         + ". Groups may have older offsets or none, transactions may be partial, and rows of its outbox may be lost or sent twice. See docs/manage/postgresql-failover.md.")));
+        reportReplaced(nameTaken);
         long assignmentsKnownUntil = knowsReplicas ? check.assignmentsKnownUntil(image) : 0;
         retireProducerIds(node, check.lostTimelines(seen));
         tx.add(new TimelineStarted(List.of(check.current(), seen), assignmentsKnownUntil));
@@ -153,6 +158,20 @@ public final class RestoreRules {
             searchDirectories(tx, node, all);
         }
         return nameTaken;
+    }
+
+    private void reportReplaced(List<String> names) {
+        Loss.report(
+                tx.entries(),
+                image.topics().stream()
+                        .filter(topic -> names.contains(topic.name()))
+                        .map(topic -> new Loss(
+                                "PostgreSQL",
+                                topic.name(),
+                                "The restored database has another topic with the name " + topic.name()
+                                        + ". The topic with the id " + inKafkasForm(topic.id())
+                                        + " is no longer served. See docs/manage/backup-without-a-bucket.md."))
+                        .toList());
     }
 
     /** If the same backup was restored before, the lost timelines had higher floors. A node that has restarted may know only their number. */
@@ -232,5 +251,14 @@ public final class RestoreRules {
         nodeIds.addAll(node.nodes());
         partitions.forEach(p -> nodeIds.addAll(p.replicas()));
         tx.add(new DirectorySearchStarted(nodeIds));
+    }
+
+    private static String inKafkasForm(UUID id) {
+        return Base64.getUrlEncoder()
+                .withoutPadding()
+                .encodeToString(ByteBuffer.allocate(16)
+                        .putLong(id.getMostSignificantBits())
+                        .putLong(id.getLeastSignificantBits())
+                        .array());
     }
 }

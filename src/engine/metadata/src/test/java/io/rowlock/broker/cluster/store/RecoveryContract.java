@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataDelta;
@@ -9,11 +10,13 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +147,27 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         }
         assertThat(two.look(id).leader()).isEqualTo(1);
         assertThat(two.recovering().replicas()).isEmpty();
+    }
+
+    @Test
+    void aTopicThatItsPredecessorReplacesIsALoss() {
+        Node one = join(1);
+        UUID deleted = one.create(1).topicId();
+        Wait.result(one.store.updateEntries(entries -> {
+            entries.update(
+                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.RECOVERY.featureName()), List.of("1")), Set.of());
+            return true;
+        }));
+        Runnable restore = backUp();
+        String name = Objects.requireNonNull(one.look().topic(deleted)).name();
+        Wait.result(one.store.deleteTopics(List.of(deleted)));
+        Wait.result(one.store.createTopics(
+                List.of(new NewTopic(new UUID(0, 7), name, false, List.of(List.of(1)), Map.of()))));
+        one.follow();
+        restore.run();
+
+        assertThat(Loss.in(one.look()))
+                .anyMatch(loss -> loss.topic().equals(name) && loss.message().contains("AAAAAAAAAAAAAAAAAAAABw"));
     }
 
     @Test
