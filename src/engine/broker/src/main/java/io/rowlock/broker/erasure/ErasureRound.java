@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.protocol.message.EraseDeletedRequest.ErasureGoal;
 import io.rowlock.protocol.message.EraseDeletedResponse.ErasedReplica;
@@ -170,8 +171,8 @@ final class ErasureRound {
 
     private void check(PartitionId id, ErasurePoll poll) {
         PartitionInfo info = Objects.requireNonNull(poll.image.partition(id));
-        String name = "partition "
-                + Objects.requireNonNull(poll.image.topic(id.topicId())).name() + "-" + id.index();
+        TopicInfo topic = Objects.requireNonNull(poll.image.topic(id.topicId()));
+        String name = "partition " + topic.name() + "-" + id.index();
         for (int node : info.replicas()) {
             ErasedReplica replica = poll.replica(scope, id, node);
             if (replica == null) {
@@ -184,6 +185,8 @@ final class ErasureRound {
         Mark mark = marks.get(id);
         if (leader == null || leader.leaderEpoch() < info.leaderEpoch()) {
             waitFor("a leader of " + name);
+        } else if (mark == null && LinkedTopic.isLinked(topic.configs()) && leader.copiedUntilMs() < startedAtMillis) {
+            waitFor("the link that copies " + name);
         } else if (mark == null || leader.start() < mark.start() || leader.end() < mark.end()) {
             // After a loss of records, the log may never reach the earlier mark.
             marks.put(id, new Mark(leader.start(), isForTombstones() ? leader.end() : 0, leader.lastEpoch()));

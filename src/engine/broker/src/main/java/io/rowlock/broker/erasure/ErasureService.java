@@ -76,12 +76,14 @@ public final class ErasureService implements PeerService<EraseDeletedRequest, Er
         for (ErasureGoal goal : request.goals()) {
             Partition partition =
                     partitions.find(goal.topicId(), "", goal.index()).partition();
+            // Read before the view, which then has at least those records.
+            long copiedUntil = partition == null ? -1 : partition.linkedLog().copiedUntilMillis();
             PartitionView view = partition == null ? null : partition.view();
             if (partition == null || view == null || !view.status().isOpen()) {
                 replicas.add(new ErasedReplica().setLogWaitsFor("its log is not open"));
                 continue;
             }
-            replicas.add(advance(partition, view, goal));
+            replicas.add(advance(partition, view, goal).setCopiedUntilMs(copiedUntil));
             if (goal.end() > 0) {
                 compactions.put(partition.key(), goal.end());
             }

@@ -6,6 +6,7 @@ import io.rowlock.broker.partition.RepairAccess;
 import io.rowlock.broker.partition.cleaner.LogCleaner;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.LogView;
+import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.compaction.TrimmedRecords;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
@@ -61,7 +62,12 @@ final class LogErasure {
             if (rolledFor != goal.end() || log.compactableUntil(activeBase) < goal.end()) {
                 run(() -> partition.repairAccess().closeSegment(Long.MAX_VALUE).thenRun(() -> rolledFor = goal.end()));
             }
-            return "it is not compacted yet" + failure;
+            CompactionConfig config = partition.settings().compaction();
+            return "it is not compacted yet"
+                    + (config != null && config.minLagMillis() > 0
+                            ? ", and min.compaction.lag.ms counts from its latest timestamp"
+                            : "")
+                    + failure;
         }
         Trimmed known = trimmed;
         if (log.firstSegmentOffset() >= goal.start()

@@ -37,6 +37,7 @@ public final class LinkedLog {
 
     private final Partition partition;
     private final ReplicaLog log;
+    private volatile long copiedUntilMillis = -1;
 
     LinkedLog(Partition partition, ReplicaLog log) {
         this.partition = partition;
@@ -99,6 +100,15 @@ public final class LinkedLog {
             return true;
         }
         return false;
+    }
+
+    /** The time before which the copy has all records and trims of its source, or -1. */
+    public long copiedUntilMillis() {
+        return copiedUntilMillis;
+    }
+
+    public void onCopiedUntil(long millis) {
+        copiedUntilMillis = millis;
     }
 
     /** Completes with null unless this replica is the leader. */
@@ -175,8 +185,8 @@ public final class LinkedLog {
      *
      * @return the producers whose transactions it has aborted
      */
-    public CompletionStage<List<Long>> writeBoundary() {
-        CompletableFuture<List<Long>> aborted = new CompletableFuture<>();
+    public CompletionStage<List<ActiveProducer>> writeBoundary() {
+        CompletableFuture<List<ActiveProducer>> aborted = new CompletableFuture<>();
         asLeader(
                 leader -> {
                     LinkedTopic link = partition.settings().link();
@@ -187,7 +197,7 @@ public final class LinkedLog {
         return aborted;
     }
 
-    private List<Long> stageBoundary(LinkedTopic link, int leaderEpoch) {
+    private List<ActiveProducer> stageBoundary(LinkedTopic link, int leaderEpoch) {
         List<ActiveProducer> open = log.openTransactions();
         long now = partition.owner().clock().wallMillis();
         long offset = log.endOffset();
@@ -211,7 +221,7 @@ public final class LinkedLog {
         }
         ByteBuf all = Unpooled.copiedBuffer(batches.toArray(ByteBuf[]::new));
         return partition.stageNow(newAppend(all, PartitionAppend.ACKS_ALL, new CompletableFuture<>()))
-                ? open.stream().map(ActiveProducer::producerId).toList()
+                ? open
                 : List.of();
     }
 

@@ -9,9 +9,7 @@ import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
-import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.PreviewConfigsRequest;
 import io.rowlock.protocol.message.PreviewConfigsResponse;
 import io.rowlock.testkit.QuietLog;
@@ -52,17 +50,7 @@ class DeletionProtectionTest {
     }
 
     private void link() {
-        standby.node.start();
-        standby.link(
-                LinkOperation.CREATE,
-                new AlterLinkRequest()
-                        .setSettings(List.of(
-                                new LinkSetting()
-                                        .setName(LinkSettingNames.SOURCE)
-                                        .setValue(site.node.machine() + ":" + SimWorld.CLIENT_PORT),
-                                new LinkSetting()
-                                        .setName(LinkSettingNames.TOPICS)
-                                        .setValue(ORDERS))));
+        standby.linkFrom(site, ORDERS);
         site.advance(10);
     }
 
@@ -151,6 +139,23 @@ class DeletionProtectionTest {
         site.advance(40);
         assertThat(standby.start(ORDERS)).isEqualTo(site.start(ORDERS)).isEqualTo(18);
         assertThat(standby.topic(ORDERS).configs()).containsEntry("retention.bytes", "140");
+    }
+
+    @Test
+    void aProtectedCompactedCopyDoesNotBecomeTiered() {
+        start(Map.of("cleanup.policy", "compact"));
+        link();
+        protect(standby, true);
+        assertThat(List.of(
+                        site.alter(ORDERS, "cleanup.policy", "delete"),
+                        site.alter(ORDERS, "remote.storage.enable", "true")))
+                .containsOnly(ErrorCode.NONE);
+        site.advance(40);
+
+        assertThat(standby.topic(ORDERS).configs())
+                .containsEntry("cleanup.policy", "compact")
+                .doesNotContainEntry("remote.storage.enable", "true");
+        protect(standby, false);
     }
 
     @ParameterizedTest

@@ -71,6 +71,8 @@ class ErasureScenariosTest {
     }
 
     private void assertBecomesFinal(String scope, long deletedAt) {
+        site.await(() -> state(scope), () -> state(scope).erasedBefore() > deletedAt);
+        assertThat(StoredBytes.of(site.node).toString()).doesNotContain(SECRET);
         site.await(() -> state(scope), () -> state(scope).finalBefore() > deletedAt);
         assertThat(List.of(StoredBytes.of(site.node), StoredBytes.of(site.bucket))
                         .toString())
@@ -103,14 +105,48 @@ class ErasureScenariosTest {
 
     @Test
     void aTrimBeforeTheCompactionDoesNotHideTheValueFromIt() {
-        start(Map.of("cleanup.policy", "delete", "min.compaction.lag.ms", "60000", "max.compaction.lag.ms", "60000"));
+        start(Map.of(
+                "cleanup.policy",
+                "delete",
+                "min.compaction.lag.ms",
+                "60000",
+                "max.compaction.lag.ms",
+                "60000",
+                "segment.bytes",
+                "1048576",
+                "segment.ms",
+                "600000"));
         put(null);
         long deletedAt = site.clock().wallMillis();
+        site.write(PEOPLE, "later");
         alter("cleanup.policy", "compact,delete");
         site.advance(3);
-        assertThat(site.trim(PEOPLE, 2)).isEqualTo(ErrorCode.NONE);
-        site.advance(40);
+        // A round for trims would erase the value too.
+        trimASegmentThatTheDiskCannotHoldTwice();
+        assertThat(site.trim(PEOPLE, 3)).isEqualTo(ErrorCode.NONE);
+        site.advance(30);
         assertBecomesFinal(site.topic(PEOPLE).id().toString(), deletedAt);
+    }
+
+    @Test
+    void aSegmentIsRewrittenOnlyIfTheDiskHasRoomForIt() {
+        start(Map.of());
+        assertThat(site.trim(PEOPLE, 2)).isEqualTo(ErrorCode.NONE);
+        trimASegmentThatTheDiskCannotHoldTwice();
+
+        site.node.disk().setCapacity(Long.MAX_VALUE);
+        assertBecomesFinal(DeletionState.TRIMS, site.clock().wallMillis());
+    }
+
+    private void trimASegmentThatTheDiskCannotHoldTwice() {
+        site.create("large", Map.of());
+        site.write("large", "trimmed", "kept".repeat(20_000));
+        site.advance(5);
+        site.node.disk().setCapacity(site.node.disk().usedBytes() + 250_000);
+        assertThat(site.trim("large", 1)).isEqualTo(ErrorCode.NONE);
+        site.await(
+                () -> state(DeletionState.TRIMS),
+                () -> state(DeletionState.TRIMS).waitsFor().contains("free disk space"));
     }
 
     @Test

@@ -19,9 +19,7 @@ import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
-import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
-import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
 import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
@@ -210,17 +208,7 @@ public final class EventSequence {
     }
 
     private void link(SimSite standby) {
-        standby.node.start();
-        standby.link(
-                LinkOperation.CREATE,
-                new AlterLinkRequest()
-                        .setSettings(List.of(
-                                new LinkSetting()
-                                        .setName(LinkSettingNames.SOURCE)
-                                        .setValue(site.node.machine() + ":" + SimWorld.CLIENT_PORT),
-                                new LinkSetting()
-                                        .setName(LinkSettingNames.TOPICS)
-                                        .setValue(".*"))));
+        standby.linkFrom(site, ".*");
         standby.call(
                 0,
                 new DescribeLinksRequest(),

@@ -21,7 +21,9 @@ import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
+import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
+import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.protocol.message.DeleteRecordsResponse;
@@ -156,6 +158,21 @@ public final class SimSite {
                 response -> response.errorCode() == 0 && response.waitingFor().isEmpty());
     }
 
+    /** Starts the node, and creates a link for the topics that match. */
+    void linkFrom(SimSite source, String topics) {
+        node.start();
+        link(
+                LinkOperation.CREATE,
+                new AlterLinkRequest()
+                        .setSettings(List.of(
+                                new LinkSetting()
+                                        .setName(LinkSettingNames.SOURCE)
+                                        .setValue(source.node.machine() + ":" + SimWorld.CLIENT_PORT),
+                                new LinkSetting()
+                                        .setName(LinkSettingNames.TOPICS)
+                                        .setValue(topics))));
+    }
+
     public List<DescribedProblem> problems() {
         return call(
                         0,
@@ -231,7 +248,7 @@ public final class SimSite {
     }
 
     /** Sets one setting of a topic, or of all nodes if the topic is empty. */
-    ErrorCode alter(String topic, String name, String value) {
+    public ErrorCode alter(String topic, String name, String value) {
         var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource()
                 .setResourceType(topic.isEmpty() ? ResourceTypes.BROKER : ResourceTypes.TOPIC)
                 .setResourceName(topic)

@@ -10,8 +10,11 @@ import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the findings of a check, which are also the problems of a running link. */
@@ -25,6 +28,7 @@ final class Findings {
     private static final System.Logger LOG = System.getLogger(Findings.class.getName());
     private static final String PROMOTED = "promoted topic ";
 
+    private static final String PARTITION = "partition ";
     private static final String UNCOPIED = "uncopied ";
 
     private Findings() {}
@@ -82,7 +86,21 @@ final class Findings {
     }
 
     static String partition(SourcePartition partition) {
-        return "partition " + partition;
+        return PARTITION + partition;
+    }
+
+    static boolean isAboutPartition(LinkFinding finding) {
+        return finding.subject().startsWith(PARTITION);
+    }
+
+    /** Names the topic's first partition that waits for an operator. */
+    static Optional<LinkFinding> ofStoppedPartition(LocalTopic topic, Progress progress) {
+        return IntStream.range(0, topic.partitionCount())
+                .boxed()
+                .flatMap(index -> Stream.ofNullable(progress.of(topic.id(index))))
+                .filter(each -> each.stopped())
+                .map(each -> blocking(partition(topic.inSource(each.index())), String.valueOf(each.problem())))
+                .findFirst();
     }
 
     static String group(String name) {

@@ -3,6 +3,7 @@ package io.rowlock.broker.link.control;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkDefinition.Mode;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.link.acl.RemovedDenies;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
@@ -97,6 +98,8 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
     private CompletionStage<AlterLinkResponse> checkAndStore(
             LinkDefinition wanted, Function<Map<String, LinkDefinition>, Optional<LinkException>> rejection) {
         return check(wanted)
+                .thenCompose(result ->
+                        releaseFormerTopics(wanted.name(), result.topics()).thenApply(done -> result))
                 .thenCompose(result -> new CredentialEncryption(node)
                         .prepare(new LinkDefinition(
                                 wanted.name(), wanted.mode(), result.sourceClusterId(), wanted.settings()))
@@ -112,6 +115,18 @@ record LinkDefinitions(LinkEnvironment node, LinkCoordinator coordinator) {
                                 FIRST_PASS_TIMEOUT,
                                 node.scheduler()))
                         .thenApply(done -> response(result)));
+    }
+
+    /** Promoted topics keep the name of their link. A new link with that name would count them as its own. */
+    private CompletionStage<Void> releaseFormerTopics(String name, List<String> selected) {
+        List<LocalTopic> former =
+                LinkDefinition.in(node.image()).containsKey(name) ? List.of() : LocalTopic.of(node.image(), name);
+        return LocalTopic.commit(
+                node,
+                former.stream()
+                        .filter(topic -> topic.link().state().isFinal() && !selected.contains(topic.name()))
+                        .map(topic -> topic.change(configs -> LinkedTopic.withLinkName(configs, name + " (deleted)")))
+                        .toList());
     }
 
     private static LinkDefinition empty(String name) {

@@ -55,6 +55,9 @@ final class LinkSession {
 
     private volatile List<LinkFinding> findings = List.of();
 
+    /** The partitions that wait for an operator. Their leaders forget that when the link stops. */
+    private volatile List<LinkFinding> stopped = List.of();
+
     private volatile SourceSync.Copied copied = new SourceSync.Copied(0, -1);
     private volatile @Nullable DescribedLink status;
     private volatile boolean closed;
@@ -153,10 +156,16 @@ final class LinkSession {
     CompletionStage<Void> pass() {
         return Stages.call(() -> switch (definition().mode()) {
                     case FAILED_OVER -> CompletableFuture.completedFuture(List.<LinkFinding>of());
-                    case PAUSED -> sync().sampleEnds().thenApply(ends -> List.<LinkFinding>of());
+                    case PAUSED ->
+                        sync().sampleEnds()
+                                .thenApply(ends -> lasting.list().stream()
+                                        .filter(Findings::isAboutPartition)
+                                        .toList());
                     case RUNNING, PROMOTED ->
                         inTurn(current -> current.run(null))
-                                .thenCompose(found -> lasting.onPass(found).thenApply(stored -> found));
+                                .thenCompose(found -> lasting.onPass(Stream.concat(found.stream(), stopped.stream())
+                                                .toList())
+                                        .thenApply(stored -> found));
                 })
                 .handle((found, failure) -> {
                     if (failure == null) {
@@ -240,6 +249,9 @@ final class LinkSession {
         DescribedLink described =
                 new LinkStatus(link, progress, lags, node.clock().wallMillis()).describe(topics, current, copied);
         status = described;
+        stopped = topics.stream()
+                .flatMap(topic -> Findings.ofStoppedPartition(topic, progress).stream())
+                .toList();
         return described;
     }
 

@@ -1,5 +1,7 @@
 package io.rowlock.broker.link.copy;
 
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.file.BatchScanner;
@@ -14,7 +16,7 @@ import java.io.UncheckedIOException;
  *
  * @param isGap whether it is a {@link LinkBoundary#GAP}, which the source does not have and before which no records remain
  */
-record LastBatch(long baseOffset, long lastOffset, long crc, long maxTimestamp, boolean isGap) {
+record LastBatch(RecordBatch header, boolean isGap) {
 
     /** Blocks on the disk. The log must have a batch. */
     static LastBatch read(LogSnapshot log) {
@@ -38,10 +40,8 @@ record LastBatch(long baseOffset, long lastOffset, long crc, long maxTimestamp, 
             RecordBatch batch = scanner.batch().isControl() ? scanner.load() : scanner.batch();
             LinkBoundary boundary = LinkBoundary.of(batch);
             return new LastBatch(
-                    batch.baseOffset(),
-                    batch.lastOffset(),
-                    batch.crc(),
-                    batch.maxTimestamp(),
+                    new RecordBatch(Unpooled.wrappedBuffer(
+                            ByteBufUtil.getBytes(batch.buffer(), batch.start(), RecordBatch.HEADER_BYTES))),
                     boundary != null && boundary.copyId().equals(LinkBoundary.GAP));
         } finally {
             records.release();
@@ -49,6 +49,27 @@ record LastBatch(long baseOffset, long lastOffset, long crc, long maxTimestamp, 
     }
 
     boolean matches(RecordBatch batch) {
-        return batch.baseOffset() == baseOffset && batch.lastOffset() == lastOffset && batch.crc() == crc;
+        return batch.baseOffset() == header.baseOffset()
+                && batch.lastOffset() == header.lastOffset()
+                && (batch.crc() == header.crc()
+                        || ((isRewritten(batch) || isRewritten(header)) && hasSameOrigin(batch)));
+    }
+
+    /** Each cluster compacts and erases at its own times, which changes the checksum. */
+    private static boolean isRewritten(RecordBatch batch) {
+        return batch.count() <= batch.lastOffsetDelta() || batch.deleteHorizon() != RecordBatch.NO_TIMESTAMP;
+    }
+
+    /** A rewrite can change either timestamp. */
+    private boolean hasSameOrigin(RecordBatch batch) {
+        return batch.producerId() == header.producerId()
+                && batch.producerEpoch() == header.producerEpoch()
+                && batch.baseSequence() == header.baseSequence()
+                && (isSameTime(batch.baseTimestamp(), header.baseTimestamp())
+                        || isSameTime(batch.maxTimestamp(), header.maxTimestamp()));
+    }
+
+    private static boolean isSameTime(long one, long other) {
+        return one == other && one != RecordBatch.NO_TIMESTAMP;
     }
 }

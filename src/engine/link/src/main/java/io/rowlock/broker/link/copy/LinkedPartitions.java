@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -14,6 +15,7 @@ import io.rowlock.broker.partition.LinkedLog;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
+import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.SerialExecutor;
@@ -137,20 +139,33 @@ public final class LinkedPartitions {
                 .thenAcceptAsync(
                         producers -> {
                             if (!producers.isEmpty()) {
-                                aborted.put(
-                                        new CopyHistory.Key(
-                                                link.copyId(), partition.key().index()),
-                                        producers);
-                                LOG.log(
-                                        System.Logger.Level.WARNING,
-                                        "The failover of link {0} aborts the transactions of the producers {1} in partition {2}. "
-                                                + "They may be committed in other partitions.",
-                                        link.link(),
-                                        producers,
-                                        partition);
+                                onAborted(partition, link, producers);
                             }
                         },
                         executor);
+    }
+
+    /** The source may have committed these transactions, so what an operator must save there begins below the copied end. */
+    private void onAborted(Partition partition, LinkedTopic link, List<ActiveProducer> producers) {
+        List<Long> ids = producers.stream().map(ActiveProducer::producerId).toList();
+        aborted.put(new CopyHistory.Key(link.copyId(), partition.key().index()), ids);
+        long first = producers.stream()
+                .mapToLong(ActiveProducer::txnFirstOffset)
+                .min()
+                .orElseThrow();
+        Loss loss = new Loss(
+                "the failover of link " + link.link(),
+                partition.key().topic(),
+                "Transactions in partition " + partition + " are aborted from offset " + first
+                        + " on. They may be committed in the source, and in other partitions. Their producers are "
+                        + ids + ".");
+        environment
+                .metadata()
+                .updateEntries(entries -> Loss.report(entries, List.of(loss)))
+                .exceptionally(failure -> {
+                    LOG.log(System.Logger.Level.ERROR, "Cannot store this loss: " + loss.message(), failure);
+                    return null;
+                });
     }
 
     private void updateCopiers(Map<String, LinkDefinition> links, Map<String, List<Partition>> copying) {

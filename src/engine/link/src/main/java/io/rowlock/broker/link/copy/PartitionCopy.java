@@ -222,7 +222,7 @@ final class PartitionCopy {
             return;
         }
         if (tombstones.keptUntil() < 0) {
-            tombstones.completeAt(Math.min(batch.maxTimestamp(), context.nowMillis()));
+            tombstones.completeAt(Math.min(batch.header().maxTimestamp(), context.nowMillis()));
         }
         prefix.expect(batch);
         step = Step.CHECK_BATCH;
@@ -461,10 +461,14 @@ final class PartitionCopy {
     private void followLogStart(long sourceStart) {
         PartitionView view = partition.view();
         long start = Math.min(sourceStart, view.highWatermark());
-        if (!verified
-                || raisingStart
-                || view.checkLeader(leaderEpoch) != ErrorCode.NONE
-                || start <= partition.startOffset(view.leaderLog())) {
+        if (!verified || view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
+            return;
+        }
+        boolean hasStart = start <= partition.startOffset(view.leaderLog());
+        if (hasStart || starts.isProtected()) {
+            partition.linkedLog().onCopiedUntil(tombstones.caughtUpAtMillis());
+        }
+        if (hasStart || raisingStart) {
             return;
         }
         raisingStart = true;

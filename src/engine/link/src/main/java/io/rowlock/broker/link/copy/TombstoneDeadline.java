@@ -21,6 +21,7 @@ final class TombstoneDeadline {
     private long keptUntil = -1;
     private long sampleOffset = -1;
     private long sampleMillis;
+    private long caughtUpAtMillis = -1;
 
     TombstoneDeadline(Partition partition) {
         this.partition = partition;
@@ -29,6 +30,11 @@ final class TombstoneDeadline {
     /** By the wall clock, or -1 if unknown. */
     long keptUntil() {
         return keptUntil;
+    }
+
+    /** The copy has committed all that the source had at this time. -1 if unknown. */
+    long caughtUpAtMillis() {
+        return caughtUpAtMillis;
     }
 
     void extendTo(long millis) {
@@ -44,10 +50,12 @@ final class TombstoneDeadline {
     void onSourceEnd(long offset, long requestedAtMillis) {
         long committed = partition.view().highWatermark();
         if (sampleOffset >= 0 && committed >= sampleOffset) {
+            caughtUpAtMillis = sampleMillis;
             completeAt(sampleMillis);
             sampleOffset = -1;
         }
         if (committed >= offset) {
+            caughtUpAtMillis = requestedAtMillis;
             completeAt(requestedAtMillis);
         } else if (sampleOffset < 0) {
             sampleOffset = offset;

@@ -173,6 +173,12 @@ public record LinkedTopic(
         return next;
     }
 
+    public static Map<String, String> withLinkName(Map<String, String> configs, String name) {
+        Map<String, String> next = new TreeMap<>(configs);
+        next.put(LINK, name);
+        return next;
+    }
+
     /** A modifiable copy of the configs that are Kafka's topic settings. */
     public static Map<String, String> settingsOf(Map<String, String> configs) {
         Map<String, String> settings = new TreeMap<>(configs);
