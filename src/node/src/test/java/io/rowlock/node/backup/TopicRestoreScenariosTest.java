@@ -2,6 +2,7 @@ package io.rowlock.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -161,6 +162,19 @@ class TopicRestoreScenariosTest {
         assertThat(site.problems()).singleElement().asString().contains("has failed", chunk);
         topics.send(request().setCancel(true));
         assertThat(site.problems()).isEmpty();
+    }
+
+    @Test
+    void aLeaderDoesNotStartWithoutTheRestoredRecords() {
+        site.create("lost", new RestoredTopic(new UUID(1, 1), 0, 1, 0, List.of(5L)).addTo(Map.of()));
+        site.advance(30);
+        assertThat(site.problems()).anyMatch(each -> each.message().contains("lacks its restored records"));
+
+        assertThat(site.alter("lost", "remote.log.copy.disable", "true")).isEqualTo(ErrorCode.NONE);
+        site.produce("lost", null, record("b"));
+        assertThat(site.alter("lost", "remote.log.copy.disable", "false")).isEqualTo(ErrorCode.NONE);
+        site.restart();
+        assertThat(site.read("lost")).containsExactly("b=");
     }
 
     @Test

@@ -269,7 +269,8 @@ public final class BucketLogs implements RemoteLogs {
         if (running != null && running.leaderEpoch() == leaderEpoch) {
             return !running.isComplete();
         }
-        boolean behind = mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions, admitted);
+        boolean behind = config.lacksRestoredRecords(partition.key().index(), log)
+                || mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions, admitted);
         if (!behind && !manifests.isAwaited()) {
             return false;
         }

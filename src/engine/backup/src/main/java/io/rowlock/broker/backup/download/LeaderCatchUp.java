@@ -136,6 +136,12 @@ final class LeaderCatchUp {
         PartitionIndex index = listing.index();
         LogComparison comparison = new LogComparison(index, log);
         if (!comparison.logIsBehind()) {
+            if (partition.settings().remote().lacksRestoredRecords(id.index(), log)) {
+                return CompletableFuture.failedFuture(
+                        new IOException("the bucket lacks its restored records from offset "
+                                + log.endOffset() + " on. Delete the topic and restore it again with --id, or set"
+                                + " remote.log.copy.disable=true to continue without them"));
+            }
             return log.endOffset() == index.recordsEnd()
                     ? endTransactions(index, log)
                     : CompletableFuture.completedFuture(Outcome.COMPLETE);

@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition.remote;
 
 import io.rowlock.broker.cluster.loss.RestoredTopic;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.retention.RetentionConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,11 @@ public record RemoteConfig(
     public static final RemoteConfig DEFAULT =
             new RemoteConfig(false, false, RetentionConfig.KEEP_ALL, false, false, null);
 
-    /** Whether a log that ends here lacks records that the topic was restored with. */
-    public boolean lacksRestoredRecords(int partition, long endOffset) {
-        return restored != null && endOffset < restored.end(partition);
+    /** Whether a log lacks records that the topic was restored with, and no leader has appended any in their place. */
+    public boolean lacksRestoredRecords(int partition, LogSnapshot log) {
+        return restored != null
+                && !copyDisabled
+                && log.endOffset() < restored.end(partition)
+                && log.lastRecordEpoch() < restored.firstEpoch();
     }
 }

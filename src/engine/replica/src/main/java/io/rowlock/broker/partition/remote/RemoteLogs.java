@@ -105,8 +105,9 @@ public interface RemoteLogs {
      */
     default boolean holdsBack(
             Partition partition, int leaderEpoch, LogSnapshot log, boolean hasOpenTransactions, boolean admitted) {
-        RemoteConfig config = partition.settings().remote();
-        return !config.copyDisabled()
-                && config.lacksRestoredRecords(partition.key().index(), log.endOffset());
+        return partition
+                .settings()
+                .remote()
+                .lacksRestoredRecords(partition.key().index(), log);
     }
 }
