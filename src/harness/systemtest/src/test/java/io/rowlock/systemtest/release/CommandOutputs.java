@@ -36,6 +36,7 @@ final class CommandOutputs {
             Files.writeString(files.resolve(file.getKey()), file.getValue());
         }
         SampleBucket.nodeSettings(files.resolve("bucket")).forEach(node::set);
+        node.set("rowlock.object-storage.backup-retention", "1h");
         node.start();
         List<String> lines = new ArrayList<>();
         try (EmbeddedBroker source =

@@ -35,8 +35,10 @@ public final class Recorder {
         switch (arguments[0]) {
             case "node" -> recorder.recordNode();
             case "embedded" -> recorder.recordEmbeddedBroker();
+            case "recovery" -> recorder.recordRecovery();
             case "responses" -> recorder.recordResponses();
-            default -> throw new IllegalArgumentException(arguments[0] + " is not node, embedded or responses");
+            default ->
+                throw new IllegalArgumentException(arguments[0] + " is not node, embedded, recovery or responses");
         }
         System.exit(0);
     }
@@ -55,6 +57,13 @@ public final class Recorder {
             List<String> commands = Files.readAllLines(out.resolve("commands.txt"));
             Files.write(
                     out.resolve("command-outputs.txt"), CommandOutputs.of(node, database("commands"), commands, files));
+        }
+    }
+
+    private void recordRecovery() throws Exception {
+        OutboxDatabase.run(database("postgres"), "CREATE DATABASE recovery");
+        try (RowlockProcess node = node("recovery", database("recovery"))) {
+            new SampleRecovery(node, database("recovery"), work.resolve("recovery-bucket")).write();
         }
     }
 
@@ -97,6 +106,8 @@ public final class Recorder {
             SampleState.outboxSettings(application).forEach(node::set);
             SampleBucket.nodeSettings(work.resolve("bucket")).forEach(node::set);
             node.set(SampleJournal.DIRECTORY, work.resolve("journal").toString());
+            // The erasure would wipe the journal.
+            node.set("rowlock.broker.log.erasure.interval.ms", "0");
             node.setEnvironment("LD_PRELOAD", work.resolve("slow-sync.so").toString());
             node.start();
             String bootstrap = node.bootstrap();
