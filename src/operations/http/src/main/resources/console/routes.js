@@ -32,6 +32,7 @@ import { emptyState } from './ui/states.js'
  * @property {string} segment the first segment of the path
  * @property {Page} [list] the page at "/segment"
  * @property {Page} [item] the page at "/segment/name"
+ * @property {string} [parent] the segment whose menu entry is marked, if that is not the overview
  * @property {[string, import('./ui/icons.js').IconName]} [menu] the label and the icon in the main navigation
  */
 
@@ -42,7 +43,7 @@ export const ROUTES = [
   { segment: 'balancer', list: balancerPage },
   { segment: 'partitions', list: unhealthyPartitionsPage },
   { segment: 'topics', list: topicsPage, item: topicPage, menu: ['Topics', 'topics'] },
-  { segment: 'deleted-topics', list: deletedTopicsPage },
+  { segment: 'deleted-topics', parent: 'topics', list: deletedTopicsPage },
   { segment: 'groups', list: groupsPage, item: groupPage, menu: ['Groups', 'groups'] },
   { segment: 'transactions', list: transactionsPage, menu: ['Transactions', 'transactions'] },
   { segment: 'clients', list: clientsPage, item: clientPage, menu: ['Clients', 'clients'] },

@@ -37,7 +37,7 @@ export function shell(scope) {
 function menuLink(route) {
   if (!route.menu) return nothing
   const current = currentRoute()
-  const isCurrent = route === (current && !current.menu ? ROUTES[0] : current)
+  const isCurrent = route.segment === (current && !current.menu ? (current.parent ?? ROUTES[0].segment) : current?.segment)
   return html`<a href="#/${route.segment}" aria-current=${isCurrent ? 'page' : nothing}>${icon(route.menu[1])}${route.menu[0]}</a>`
 }
 
