@@ -134,7 +134,7 @@ public final class ClusterCommand extends ClientCommand {
                     "Cannot move " + Output.count(plan.stranded().size(), "partition")
                             + " without a leader, such as "
                             + plan.stranded().stream().limit(EXAMPLES_MAX).toList()
-                            + ". Start the node that has their records, or delete their topics. Then run the command again.");
+                            + ". Start the node that has their records. If its disk is lost, start an empty node with its id, and run rowlock cluster elect-unclean. Then run the command again.");
         }
     }
 

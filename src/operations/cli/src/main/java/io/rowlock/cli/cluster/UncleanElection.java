@@ -55,7 +55,9 @@ final class UncleanElection {
                     if (result.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code()) {
                         AdminErrors.check(
                                 result.errorCode(),
-                                result.errorMessage(),
+                                result.errorCode() == ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE.code()
+                                        ? "no replica is online. Start the node of one, with an empty directory if its disk is lost"
+                                        : result.errorMessage(),
                                 "elect a leader for " + topic.topic() + "-" + result.partitionId());
                     }
                 }
