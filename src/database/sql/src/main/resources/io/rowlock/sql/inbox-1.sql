@@ -172,6 +172,10 @@ BEGIN
         RETURNING * INTO box;
         IF from_group IS NOT NULL THEN
             PERFORM rowlock.inbox_take_over(box);
+            IF start_offsets IS NULL AND NOT EXISTS (SELECT FROM rowlock.sink_position WHERE sink_id = box.sink_id) THEN
+                RAISE EXCEPTION 'Group "%" has no position in topic "%" in this database', from_group, topic USING ERRCODE = 'undefined_object',
+                    HINT = 'Check both names. Or pass start_offsets: the group''s committed offsets, or ''{}'' for the beginning.';
+            END IF;
         END IF;
         INSERT INTO rowlock.sink_position
         SELECT box.sink_id, n - 1, -1, o, -1 FROM unnest(start_offsets) WITH ORDINALITY AS s (o, n) WHERE o IS NOT NULL ON CONFLICT DO NOTHING;
@@ -212,6 +216,12 @@ BEGIN
         IF force IS NOT TRUE AND EXISTS (SELECT FROM rowlock.inbox_record WHERE sink_id = box.sink_id) THEN
             RAISE EXCEPTION 'Inbox "%" has records, which group "%" would skip', name, box.from_group
                 USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Close it and let its workers finish, or pass force => true.';
+        ELSIF force IS NOT TRUE AND to_regclass('rowlock.cluster') IS NOT NULL THEN
+            IF EXISTS (SELECT FROM rowlock.sink AS s LEFT JOIN rowlock.topic AS t USING (topic_id)
+                WHERE s.id = box.sink_id AND s.topic_id IS NOT NULL AND t.name IS NULL) THEN
+                RAISE EXCEPTION 'The positions of inbox "%" belong to a deleted topic, so group "%" would not get them', name, box.from_group
+                    USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Open it again on the restored topic, or pass force => true.';
+            END IF;
         END IF;
         PERFORM rowlock.inbox_hand_back(box);
     END IF;

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -99,12 +100,18 @@ class VersionsTest {
         }
     }
 
-    @Test
-    void theGuidesServiceRunsOnSpringBoot3() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theGuidesServiceRunsOnSpringBoot3(boolean hasInbox) throws Exception {
+        String group = "groupId = \"billing\"";
         assertThat(page("versions.md")).contains(SPRING_BOOT);
         for (Block block : TutorialPage.blocks(page("spring-boot.md"))) {
             if (block.language().equals("java") || block.language().equals("properties")) {
-                project.write(block.file(), block.text().replaceAll(".*EmbeddedRowlock.*", ""));
+                project.write(
+                        block.file(),
+                        block.text()
+                                .replaceAll(".*EmbeddedRowlock.*", "")
+                                .replace(group, hasInbox ? group + ", properties = \"rowlock.inbox=true\"" : group));
             }
         }
         project.write("pom.xml", resource("versions/spring.xml").replace("SPRING_BOOT", SPRING_BOOT));
@@ -123,6 +130,12 @@ class VersionsTest {
                     "-Dspring.datasource.password=" + login.password(),
                     "test");
             assertThat(log).contains(passed(1), "v" + SPRING_BOOT, "is exactly-once");
+            try (Connection connection =
+                            DriverManager.getConnection(login.jdbcUrl(), login.username(), login.password());
+                    Statement statement = connection.createStatement()) {
+                assertThat(statement.executeQuery("TABLE rowlock.v_inboxes").next())
+                        .isEqualTo(hasInbox);
+            }
         }
     }
 

@@ -13,10 +13,14 @@ import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.quarkus.test.RowlockCompanion;
 import io.rowlock.reactiveapp.Handlers.Note;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.annotations.Blocking;
+import io.smallrye.reactive.messaging.providers.extension.HealthCenter;
+import io.vertx.mutiny.sqlclient.Pool;
 import jakarta.inject.Inject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -43,6 +47,12 @@ class DevServiceTest {
 
     @Inject
     ReactiveDatabase database;
+
+    @Inject
+    HealthCenter health;
+
+    @Inject
+    Pool pool;
 
     @Test
     void theResultOfAnExactlyOnceMethodReachesItsTopic() throws Throwable {
@@ -73,13 +83,27 @@ class DevServiceTest {
     }
 
     @Test
-    void anInboxRetriesEachFailedRecord() {
+    void anInboxIsNotReadyWhileItsTakesFailAndRetriesEachFailedRecord() {
+        run("CREATE FUNCTION reject() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'No take now'; END $$");
+        run("CREATE TRIGGER outage BEFORE DELETE ON rowlock.inbox_record EXECUTE FUNCTION reject()");
         String[] values = {"exception", "rollback", "recovered", "b"};
         Stream.of(values).forEach(value -> companion.send("keyed", value));
+        Wait.await("the channel is not ready")
+                .pollInterval(Duration.ofMillis(200))
+                .until(() -> {
+                    run("UPDATE rowlock.inbox_record SET due = now()");
+                    return health.getReadiness().getChannels().stream()
+                            .anyMatch(each -> !each.isOk() && each.getMessage().contains("No take now"));
+                });
+        run("DROP FUNCTION reject CASCADE");
 
         assertThat(companion.awaitRecords("handled", values.length, String.class))
                 .extracting(ConsumerRecord::value)
                 .containsExactlyInAnyOrder(values);
+    }
+
+    private void run(String sql) {
+        pool.query(sql).execute().await().atMost(Wait.TIMEOUT);
     }
 
     private Uni<Void> send(String text) {

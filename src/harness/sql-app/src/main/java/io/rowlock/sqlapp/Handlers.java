@@ -29,7 +29,7 @@ import org.eclipse.microprofile.reactive.messaging.Outgoing;
 
 /**
  * The methods of the channels. Each writes first, and then fails if the value says so: {@code poison} always, {@code flaky} twice with
- * a checked exception, and {@code rollback} twice without an exception.
+ * a checked exception, and {@code rollback} twice without an exception. {@code hidden} catches an SQL error.
  */
 @Singleton
 public class Handlers {
@@ -136,6 +136,9 @@ public class Handlers {
             insert.setString(1, channel);
             insert.setString(2, value);
             insert.executeUpdate();
+            if (value.equals("hidden")) {
+                hideAnError(connection);
+            }
         }
         failOnRequest(channel, value);
     }
@@ -148,6 +151,14 @@ public class Handlers {
             throw new IOException(value);
         } else if (value.equals("rollback") && isEarly) {
             QuarkusTransaction.setRollbackOnly();
+        }
+    }
+
+    private static void hideAnError(Connection connection) {
+        try (PreparedStatement failing = connection.prepareStatement("SELECT 1 / 0")) {
+            failing.execute();
+        } catch (SQLException e) {
+            System.getLogger(Handlers.class.getName()).log(System.Logger.Level.INFO, "The method continues", e);
         }
     }
 }

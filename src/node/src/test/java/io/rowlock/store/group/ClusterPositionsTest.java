@@ -306,4 +306,12 @@ class ClusterPositionsTest extends ConsumeContract {
         Acl acl = new Acl(type, pattern, name, principal, host, operation, permission);
         Wait.result(metadata.updateEntries(entries -> AclRules.create(entries, List.of(acl))));
     }
+
+    @Test
+    void anInboxDoesNotSilentlyDropItsPositionsInADeletedTopic() {
+        query("SELECT rowlock.open_inbox('i', 't', from_group => 'g', start_offsets => '{2}')");
+        Wait.result(metadata.deleteTopics(List.of(TOPIC)));
+
+        assertThatThrownBy(() -> query("SELECT rowlock.drop_inbox('i')")).hasMessageContaining("deleted topic");
+    }
 }

@@ -234,7 +234,7 @@ abstract class ConsumeContract {
     @Test
     void aFirstTransactionThatBeginsDuringTheSwitchIsFenced() throws SQLException {
         try (Connection opener = begin()) {
-            query(opener, "SELECT rowlock.open_inbox('i', 't', from_group => 'g')");
+            query(opener, "SELECT rowlock.open_inbox('i', 't', from_group => 'g', start_offsets => '{}')");
             CompletableFuture<Boolean> consumer = CompletableFuture.supplyAsync(() -> consume("0"));
             awaitWaiter();
             opener.commit();

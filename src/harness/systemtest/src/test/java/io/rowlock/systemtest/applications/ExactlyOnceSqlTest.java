@@ -367,7 +367,7 @@ class ExactlyOnceSqlTest {
             statement.execute("BEGIN; LOCK public.entry");
             query(
                     cluster,
-                    "SELECT rowlock.produce_many('keyed', '{a,a,a,a,b}'::text[], '{flaky,poison,rollback,z,other}'::text[], NULL, '{0,0,0,0,0}')");
+                    "SELECT rowlock.produce_many('keyed', '{a,a,a,a,a,b}'::text[], '{flaky,poison,hidden,rollback,z,other}'::text[], NULL, '{0,0,0,0,0,0}')");
             database.await(
                     "SELECT count(*) FROM pg_locks WHERE relation = 'public.entry'::regclass AND NOT granted", "2");
         }
@@ -381,9 +381,9 @@ class ExactlyOnceSqlTest {
         assertThat(Clients.readAll(node, Clients.partitions("dead-letter-topic-keyed", 4), Map.of()))
                 .map(letter -> new String(
                         letter.headers().lastHeader("dead-letter-reason").value(), UTF_8))
-                .singleElement()
-                .asString()
-                .startsWith("java.lang.IllegalArgumentException: poison");
+                .satisfiesExactly(
+                        reason -> assertThat(reason).startsWith("java.lang.IllegalArgumentException: poison"),
+                        reason -> assertThat(reason).contains("transaction is aborted"));
     }
 
     private void reset(String group, int partition, long offset) {

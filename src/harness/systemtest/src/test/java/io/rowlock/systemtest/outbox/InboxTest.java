@@ -184,15 +184,9 @@ class InboxTest extends TableFixture {
         awaitTaken("full", "a1");
         awaitInbox("full", "records, lag", "10000 1");
 
-        try (Admin admin = Clients.admin(broker::bootstrapServers)) {
-            Clients.done(admin.deleteTopics(List.of("full")).all());
-        }
-        createTopic("full", 1);
-        send("full", 0, 1, "c=1");
+        recreate("full");
         awaitTaken("full", "a2");
-        shop.await(
-                "SELECT message FROM rowlock.v_sink_parked",
-                "The topic was deleted before the inbox had read its records from offset 10001 on");
+        awaitSkipped("full", "{10001}");
         shop.run("SELECT rowlock.drop_inbox('full')");
     }
 
@@ -206,6 +200,44 @@ class InboxTest extends TableFixture {
         shop.own(InstallScript.text());
         shop.run("SELECT rowlock.open_inbox('closed', 'closed', start_offsets => '{0}')");
         awaitTaken("closed", "a2");
+    }
+
+    @Test
+    void aClosedInboxReportsWhereItHasLeftADeletedTopic() {
+        createTopic("left", 2);
+        shop.run("SELECT rowlock.open_inbox('left', 'left')");
+        send("left", 1, 1, "a=1");
+        awaitTaken("left", "a1");
+        shop.run("SELECT rowlock.close_inbox('left')");
+        send("left", 1, 1, "a=2");
+        recreate("left");
+        shop.run("SELECT rowlock.open_inbox('left', 'left')");
+
+        awaitTaken("left", "c1");
+        awaitSkipped("left", "{0,1}");
+    }
+
+    private void recreate(String topic) {
+        try (Admin admin = Clients.admin(broker::bootstrapServers)) {
+            Clients.done(admin.deleteTopics(List.of(topic)).all());
+        }
+        createTopic(topic, 1);
+        send(topic, 0, 1, "c=1");
+    }
+
+    private void awaitSkipped(String topic, String offsets) {
+        shop.await(
+                "SELECT substring(message FROM '[{].*') FROM rowlock.v_sink_parked WHERE topic = '" + topic + "'",
+                offsets);
+    }
+
+    @Test
+    void aStartBeyondTheEndIsANotice() {
+        open("beyond", ", start_offsets => '{9}'");
+        shop.await(
+                "SELECT message FROM rowlock.v_sink_parked WHERE topic = 'beyond'",
+                "The inbox was opened at offset 9, which the partition does not have. It starts at offset 0");
+        shop.run("SELECT rowlock.drop_inbox('beyond')");
     }
 
     @Test
@@ -255,6 +287,7 @@ class InboxTest extends TableFixture {
             open_inbox('i', 't', dead_letter_topic => 't')     | must differ
             open_inbox('i', 't', start_offsets => '{-1}')      | an offset from 0
             open_inbox('i', 't'), rowlock.open_inbox('i', 'u') | already exists
+            open_inbox('i', 't', from_group => 'misspelt')     | has no position
             take('i')                                          | does not exist
             retry(1, '-1 s')                                   | pass 0 to 30 days
             """)

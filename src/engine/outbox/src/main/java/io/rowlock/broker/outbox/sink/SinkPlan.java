@@ -26,6 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the results of one read into changes, and into the positions after exactly those changes. Not thread-safe. */
@@ -38,6 +40,7 @@ final class SinkPlan {
     /** This is also the limit of an outbox. */
     private static final int RECORD_BYTES_MAX = 8 << 20;
 
+    private static final int PARTITIONS_MAX = 100_000;
     private static final long DECOMPRESSED_BYTES_MAX = 64 << 20;
     private static final long CONFIRMATION_MILLIS_MIN = 10_000;
 
@@ -84,28 +87,29 @@ final class SinkPlan {
         } else if (restored != null && restored.formerId().equals(sink.topicId())) {
             sink.positions().forEach((partition, position) -> moveToCopy(restored.ends(), partition, position));
         } else if (restored != null && !isTable) {
-            skipRestored(restored);
+            skipRestored(sink, restored);
         } else if (isTable) {
             // The table may be the only copy of the deleted topic.
             throw new IllegalStateException(
                     "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
-                            + " and call rowlock.materialize again");
+                            + " and call rowlock.materialize again. If its deletion was a mistake, run rowlock topic restore --replace instead");
         } else {
             recreated = true;
-            sink.positions().forEach(this::noteUnread);
+            noteSkipped(sink, "The topic was re-created, and the sink starts at its beginning");
         }
     }
 
-    private void noteUnread(int partition, Position position) {
-        if (mode == Sink.Mode.INBOX && position.nextOffset() < position.endOffset()) {
-            changes.parked()
-                    .add(Parked.at(
-                            partition,
-                            position.nextOffset(),
-                            Reason.RECORDS_DELETED,
-                            "The topic was deleted before the inbox had read its records from offset "
-                                    + position.nextOffset() + " on"));
-        }
+    /** The stored lag cannot tell whether records were left, because the sink may have been closed or cut off. */
+    private void noteSkipped(Sink sink, String event) {
+        int last = sink.positions().keySet().stream().reduce(0, Math::max);
+        List<Long> offsets = IntStream.rangeClosed(0, Math.min(last, PARTITIONS_MAX))
+                .mapToObj(sink.positions()::get)
+                .map(position -> position == null ? 0 : position.nextOffset())
+                .toList();
+        String message =
+                event + ". It has skipped any records of the deleted topic from these offsets on, by partition: "
+                        + offsets.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
+        changes.parked().add(Parked.at(0, offsets.get(0), Reason.RECORDS_DELETED, message));
     }
 
     /** Clients often create a deleted topic again. Until the sink reads from that one, it keeps the positions that a restore would need. */
@@ -122,21 +126,15 @@ final class SinkPlan {
         }
     }
 
-    /** The sink has moved to a successor of the deleted topic, and has lost its positions. Reading again would repeat effects. */
-    private void skipRestored(RestoredTopic restored) {
+    /** The sink's positions belong to a successor of the deleted topic, or precede an earlier restore. Reading again would repeat effects. */
+    private void skipRestored(Sink sink, RestoredTopic restored) {
         for (int partition = 0; partition < restored.ends().size(); partition++) {
             long end = restored.end(partition);
             moveToCopy(restored.ends(), partition, new Position(end, -1, end));
-            if (end > 0) {
-                changes.parked()
-                        .add(Parked.at(
-                                partition,
-                                end,
-                                Reason.RECORDS_DELETED,
-                                "The topic was restored after the sink had read from a re-created one. The sink continues at offset "
-                                        + end + ", and skips any record that it had not read before the deletion"));
-            }
         }
+        noteSkipped(
+                sink,
+                "Another topic was restored than the one that the sink had read last, so it continues at the restored end");
     }
 
     /** A promoted or restored copy has the source's offsets up to its copied end, but other leader epochs. */
@@ -251,8 +249,11 @@ final class SinkPlan {
 
     /** @param keepsRows true after a restore or a failover, when the table may have the only copy of the lost records */
     private Position truncate(int partition, Position before, long divergingOffset, long endOffset, boolean keepsRows) {
-        String message = "The sink had read up to offset %s, but the partition has lost its records from offset %s on"
-                .formatted(before.nextOffset() - 1, divergingOffset);
+        String message = mode == Sink.Mode.INBOX && before.endOffset() < 0 && before.leaderEpoch() < 0
+                ? "The inbox was opened at offset %s, which the partition does not have. It starts at offset %s"
+                        .formatted(before.nextOffset(), divergingOffset)
+                : "The sink had read up to offset %s, but the partition has lost its records from offset %s on"
+                        .formatted(before.nextOffset() - 1, divergingOffset);
         if (keepsRows && mode == Sink.Mode.ALL) {
             throw new IllegalStateException(
                     "Only the table has the offsets " + divergingOffset + " to " + (before.nextOffset() - 1)

@@ -135,7 +135,8 @@ final class InboxConsumer implements InvocationHandler {
             InboxRecord record = isPaused.getAsBoolean()
                     ? null
                     : store.commit(inbox::reserve).orElse(null);
-            failures = 0;
+            // A reservation proves nothing while every take fails.
+            failures = record == null ? 0 : failures;
             pauseMillis = record == null ? Inbox.idleMillis(pauseMillis) : 0;
             return record;
         } catch (WakeupException | InterruptException e) {
@@ -188,6 +189,7 @@ final class InboxConsumer implements InvocationHandler {
             store.inTransaction(() -> {
                 if (store.run(record::take)) {
                     isTaken.set(true);
+                    failures = 0;
                     listener.run();
                     store.checkNotAborted();
                 }
