@@ -97,8 +97,11 @@ final class PartitionCheck {
         long end =
                 segments.isEmpty() ? first : segments.get(segments.size() - 1).endOffset();
         if (!swapping
-                && epochs != null
-                && SegmentGaps.lacksFirstSegments(first, checkpointedStart, recoveryPoint, epochs::epochOf)) {
+                && SegmentGaps.lacksFirstSegments(
+                        first,
+                        checkpointedStart,
+                        recoveryPoint,
+                        offset -> epochs == null ? -1 : epochs.epochOf(offset))) {
             findings.add(Finding.damage(
                     directory,
                     -1,

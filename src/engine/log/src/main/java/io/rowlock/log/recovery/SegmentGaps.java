@@ -21,17 +21,19 @@ public final class SegmentGaps {
 
     public static final String FIRST_SEGMENTS_REMEDY =
             "restore them, or move the partition's directory away if another replica is in sync."
-                    + " To give up their records on all replicas, delete its " + LogFiles.EPOCHS;
+                    + " To give their records up, stop the node, and set the partition's offset in recovery-point-offset-checkpoint to 0."
+                    + " If this replica then leads, the others delete them too";
 
     private SegmentGaps() {}
 
     /**
-     * Whether the checkpoint and the leader epochs both know of synced records before the first segment. As a leader, such a replica would
-     * make the others delete those records too. Either file alone can be outdated or lost.
+     * Whether the checkpoints know of synced records before the first segment. As a leader, such a replica would make the others delete those
+     * records too. The checkpoint of the log start may be lost instead, which leader epochs that begin within the log prove.
      */
     public static boolean lacksFirstSegments(
             long firstBase, long logStart, long recoveryPoint, LongToIntFunction epochOf) {
-        return logStart < Math.min(firstBase, recoveryPoint) && epochOf.applyAsInt(firstBase - 1) >= 0;
+        boolean beginsHere = epochOf.applyAsInt(firstBase - 1) < 0 && epochOf.applyAsInt(Long.MAX_VALUE) >= 0;
+        return logStart < Math.min(firstBase, recoveryPoint) && !beginsHere;
     }
 
     /**

@@ -179,11 +179,14 @@ class AlteredDirectoryTest {
                 .contains("below offset 10 are missing");
         for (int start = 0; start < 2; start++) {
             assertThatThrownBy(() -> open(start())).hasMessageContaining("below offset 10 are missing");
+            // A cleanup of old files removes these too.
+            remove(LogFiles.EPOCHS);
+            remove(LogFiles.METADATA);
         }
         if (restores) {
             disk.replace(LogFiles.log(LOG, 0), segment);
         } else {
-            remove(LogFiles.EPOCHS);
+            CheckpointFile.write(disk, ROOT.resolve("recovery-point-offset-checkpoint"), Map.of(PARTITION, 0L));
         }
         assertThat(open(start()).view().logStartOffset()).isEqualTo(restores ? 0 : 10);
     }
