@@ -180,9 +180,10 @@ class ShareConsumersTest {
                 new StringDeserializer())) {
             reader.assign(List.of(new TopicPartition("dlq.failed", 0)));
             Wait.until("the dead letters arrive", () -> {
-                reader.poll(POLL)
-                        .forEach(record -> letters.add(
-                                record.value() + " " + header(record, "offset") + " " + header(record, "message")));
+                reader.poll(POLL).forEach(record -> {
+                    assertThat(Long.valueOf(header(record, "timestamp"))).isPositive();
+                    letters.add(record.value() + " " + header(record, "offset") + " " + header(record, "message"));
+                });
                 return letters.size() >= 2;
             });
         }

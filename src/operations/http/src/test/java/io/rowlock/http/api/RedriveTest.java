@@ -171,6 +171,31 @@ class RedriveTest extends OnOneNode {
         assertThat(each(records, "/headers/0/name")).containsExactly("trace", "trace");
     }
 
+    @Test
+    void anotherRecordAtADeadLettersOffsetIsNotSent() {
+        String source = api.topic("replaced", 1);
+        String letters = api.topic("dlq.replaced", 1);
+        api.produce(source, "{'value':'job','timestamp':4000}");
+        for (String timestamp : List.of("4102", "4000")) {
+            api.produce(
+                    letters,
+                    "{'headers':["
+                            + String.join(
+                                    ",",
+                                    header("__dlq.errors.topic", "replaced"),
+                                    header("__dlq.errors.partition", "0"),
+                                    header("__dlq.errors.offset", "0"),
+                                    header("__dlq.errors.timestamp", timestamp))
+                            + "]}");
+        }
+
+        assertThat(api.post(letters + "/redrive", "{'all':true}")
+                        .get("skippedRecords")
+                        .findValuesAsText("offset"))
+                .containsExactly("0");
+        assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("job", "job");
+    }
+
     @ParameterizedTest
     @CsvSource({"late_retry_5000, late, 1, 7", "downstream, downstream, 0, 3"})
     void aDeadLetterOfARetryTopicHasItsFirstOrigin(String failedIn, String topic, int partition, String offset) {

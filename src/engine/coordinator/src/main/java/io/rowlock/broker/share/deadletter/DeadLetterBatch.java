@@ -9,13 +9,14 @@ import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes dead letters as one record batch, with Kafka's headers. Not thread-safe. */
 final class DeadLetterBatch {
-    /** The most that the encoding of a record and its 6 headers adds to their contents. */
-    private static final int RECORD_OVERHEAD_MAX = 72;
+    /** The most that the encoding of a record and its 7 headers adds to their contents. */
+    private static final int RECORD_OVERHEAD_MAX = 78;
 
     private final RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE);
     private final String groupId;
@@ -32,9 +33,13 @@ final class DeadLetterBatch {
         this.room = (long) maxBytes - RecordBatch.HEADER_BYTES;
     }
 
-    /** Returns false if the batch is full. A first record that is too large is added without its key and value. */
-    boolean add(DeadLetter letter, @Nullable ByteBuf key, @Nullable ByteBuf value) {
-        List<RecordReader.Header> headers = List.of(
+    /**
+     * Returns false if the batch is full. A first record that is too large is added without its key and value.
+     *
+     * @param timestamp the original's, or negative if unknown. Without a copy, it tells the original from another record that takes its offset later
+     */
+    boolean add(DeadLetter letter, long timestamp, @Nullable ByteBuf key, @Nullable ByteBuf value) {
+        List<RecordReader.Header> headers = new ArrayList<>(List.of(
                 header("topic", source.topic()),
                 header("partition", source.index()),
                 header("offset", letter.offset()),
@@ -44,7 +49,10 @@ final class DeadLetterBatch {
                         "message",
                         letter.rejected()
                                 ? "Offset rejected by client."
-                                : "Offset delivery count exceeded the threshold."));
+                                : "Offset delivery count exceeded the threshold.")));
+        if (timestamp >= 0 && key == null && value == null) {
+            headers.add(header("timestamp", timestamp));
+        }
         long size = RECORD_OVERHEAD_MAX;
         for (RecordReader.Header header : headers) {
             size += size(header.key()) + size(header.value());

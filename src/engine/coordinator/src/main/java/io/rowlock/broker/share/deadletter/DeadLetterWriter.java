@@ -168,7 +168,12 @@ public final class DeadLetterWriter {
         DeadLetterBatch batch = new DeadLetterBatch(
                 job.groupId(), job.source().key(), Math.min(BATCH_BYTES_MAX, InternalBatch.maxBytes(settings)), now);
         try {
-            fill(batch, job);
+            OriginalRecords.copy(
+                    job.source(),
+                    job.source().view(),
+                    job.letters(),
+                    batch,
+                    job.settings().copyRecord());
         } catch (IOException e) {
             return failed("the original records cannot be read: " + e);
         }
@@ -201,18 +206,6 @@ public final class DeadLetterWriter {
                     }
                     return CompletableFuture.completedFuture(batch.count());
                 });
-    }
-
-    private static void fill(DeadLetterBatch batch, Job job) throws IOException {
-        if (job.settings().copyRecord()) {
-            OriginalRecords.copy(job.source(), job.source().view(), job.letters(), batch);
-            return;
-        }
-        for (DeadLetter letter : job.letters()) {
-            if (!batch.add(letter, null, null)) {
-                return;
-            }
-        }
     }
 
     private static <T> CompletionStage<T> failed(String reason) {

@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the keys and values of failed records into their dead letters. Blocks on the disk. */
+/** Copies the timestamps of failed records, and their keys and values if wanted, into their dead letters. Blocks on the disk. */
 final class OriginalRecords {
     private static final System.Logger LOG = System.getLogger(OriginalRecords.class.getName());
     private static final long DECOMPRESSED_BYTES_MAX = 128 << 20;
@@ -24,21 +24,45 @@ final class OriginalRecords {
     private final PartitionView view;
     private final List<DeadLetter> letters;
     private final DeadLetterBatch target;
+    private final boolean withContent;
     private boolean full;
 
-    private OriginalRecords(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target) {
+    private OriginalRecords(
+            Partition partition,
+            PartitionView view,
+            List<DeadLetter> letters,
+            DeadLetterBatch target,
+            boolean withContent) {
         this.partition = partition;
         this.view = view;
         this.letters = letters;
         this.target = target;
+        this.withContent = withContent;
     }
 
     /** Adds the first letters, as many as fit. A record that has left the log or cannot be decoded gets only headers. */
-    static void copy(Partition partition, PartitionView view, List<DeadLetter> letters, DeadLetterBatch target)
+    static void copy(
+            Partition partition,
+            PartitionView view,
+            List<DeadLetter> letters,
+            DeadLetterBatch target,
+            boolean withContent)
             throws IOException {
-        OriginalRecords originals = new OriginalRecords(partition, view, letters, target);
-        while (originals.nextOffset() != Long.MAX_VALUE) {
-            originals.copyNextBatch();
+        OriginalRecords originals = new OriginalRecords(partition, view, letters, target, withContent);
+        try {
+            while (originals.nextOffset() != Long.MAX_VALUE) {
+                originals.copyNextBatch();
+            }
+        } catch (IOException e) {
+            if (withContent) {
+                throw e;
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Dead letters of {0} omit their timestamps: {1}",
+                    partition,
+                    e.getMessage());
+            originals.addMissingUpTo(Long.MAX_VALUE - 1);
         }
     }
 
@@ -85,7 +109,7 @@ final class OriginalRecords {
             while (nextOffset() <= batch.lastOffset() && reader.next()) {
                 addMissingUpTo(reader.offset() - 1);
                 if (reader.offset() == nextOffset()) {
-                    add(reader.key(), reader.value());
+                    add(reader.timestamp(), withContent ? reader.key() : null, withContent ? reader.value() : null);
                 }
             }
         } catch (InvalidRecordsException e) {
@@ -95,11 +119,11 @@ final class OriginalRecords {
 
     private void addMissingUpTo(long offset) {
         while (nextOffset() <= offset) {
-            add(null, null);
+            add(RecordBatch.NO_TIMESTAMP, null, null);
         }
     }
 
-    private void add(@Nullable ByteBuf key, @Nullable ByteBuf value) {
-        full = !target.add(letters.get(target.count()), key, value);
+    private void add(long timestamp, @Nullable ByteBuf key, @Nullable ByteBuf value) {
+        full = !target.add(letters.get(target.count()), timestamp, key, value);
     }
 }

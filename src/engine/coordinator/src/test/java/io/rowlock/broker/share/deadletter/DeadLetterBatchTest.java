@@ -22,7 +22,7 @@ class DeadLetterBatchTest {
     @Test
     void aBatchStaysWithinTheLimitOfItsTopic() {
         int added = 0;
-        while (batch.add(LETTER, null, Unpooled.wrappedBuffer(new byte[100]))) {
+        while (batch.add(LETTER, 9, null, Unpooled.wrappedBuffer(new byte[100]))) {
             added++;
         }
 
@@ -35,8 +35,8 @@ class DeadLetterBatchTest {
     @Test
     void aRecordThatNeverFitsGetsOnlyHeaders() throws InvalidRecordsException {
         ByteBuf large = Unpooled.wrappedBuffer(new byte[MAX_BYTES]);
-        assertThat(batch.add(LETTER, null, large)).isTrue();
-        assertThat(batch.add(LETTER, null, large)).isFalse();
+        assertThat(batch.add(LETTER, 9, null, large)).isTrue();
+        assertThat(batch.add(LETTER, 9, null, large)).isFalse();
         assertThat(batch.omitsContent()).isTrue();
 
         try (RecordReader reader = RecordReader.open(new RecordBatch(batch.build()), MAX_BYTES)) {

@@ -22,6 +22,7 @@ record DeadLetter(
         String topic,
         @Nullable Integer partition,
         @Nullable Long offset,
+        @Nullable Long timestamp,
         @Nullable String reason,
         List<RecordHeader> otherHeaders) {
 
@@ -92,6 +93,7 @@ record DeadLetter(
                 retried == null ? topic : new String(retried, UTF_8),
                 partition == null || partition > Integer.MAX_VALUE ? null : Integer.valueOf(partition.intValue()),
                 number(format, last(headers, origin + "offset")),
+                number(format, last(headers, origin + "timestamp")),
                 reason == null ? null : new String(reason, UTF_8),
                 headers.stream()
                         .filter(header -> format.added().stream().noneMatch(header.name()::startsWith))

@@ -232,6 +232,7 @@ final class Redrive {
         return originals
                 .computeIfAbsent(origin.topic(), source -> new RecordScanner(call, source, false))
                 .single(partition, offset)
+                .filter(found -> origin.timestamp() == null || origin.timestamp() == found.timestampMillis())
                 .filter(found -> !hasCopy
                         || (Arrays.equals(found.key(), letter.key()) && Arrays.equals(found.value(), letter.value())))
                 .orElse(hasCopy ? letter : null);
