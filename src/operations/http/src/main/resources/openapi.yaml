@@ -1451,7 +1451,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, conflicting-settings, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:

@@ -209,6 +209,7 @@ public final class Broker {
         this.stats = new NodeStats(
                 config.nodeId(),
                 metadata::image,
+                context.settings(),
                 context.peers(),
                 ports.clock(),
                 threads.readers(),

@@ -70,6 +70,7 @@ public final class ClusterAlerts {
     private final MetadataImage image;
     private final Predicate<String> mayDescribe;
     private final Predicate<String> mayRead;
+    private final ConflictingSettings conflicts = new ConflictingSettings();
     private final Map<AlertKind.Severity, Set<DescribedProblem>> found = new EnumMap<>(AlertKind.Severity.class);
 
     /** Starts with what the metadata shows. */
@@ -81,6 +82,7 @@ public final class ClusterAlerts {
                 .filter(node -> !node.isServing())
                 .forEach(node -> add(AlertKind.NODE_DOWN, node.id(), "Node " + node.id() + " is down."));
         image.nodes().forEach(node -> checkDemotion(node.id()));
+        ConflictingSettings.ofAddresses(image).forEach(each -> add(AlertKind.CONFLICTING_SETTINGS, NO_NODE, each));
         checkPartitions();
         for (Loss loss : Loss.in(image)) {
             if (isShown(loss.topic())) {
@@ -192,6 +194,9 @@ public final class ClusterAlerts {
 
     void addNode(int id, NodeStats.Reading reading) {
         checkNode(id, reading);
+        conflicts
+                .ofRetention(id, reading.retention())
+                .ifPresent(each -> add(AlertKind.CONFLICTING_SETTINGS, NO_NODE, each));
         checkBacklogs(id, reading);
         List<StatsAlert> reported = reading.alerts();
         if (reported == null) {

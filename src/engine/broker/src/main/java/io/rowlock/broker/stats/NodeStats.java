@@ -6,6 +6,8 @@ import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
@@ -47,6 +49,7 @@ public final class NodeStats {
 
     private final int nodeId;
     private final Supplier<MetadataImage> image;
+    private final Supplier<BrokerSettings> settings;
     private final PeerRequests peers;
     private final Clock clock;
     private final TrafficHistory traffic;
@@ -62,6 +65,7 @@ public final class NodeStats {
     public NodeStats(
             int nodeId,
             Supplier<MetadataImage> image,
+            Supplier<BrokerSettings> settings,
             PeerRequests peers,
             Clock clock,
             Executor executor,
@@ -74,6 +78,7 @@ public final class NodeStats {
         this.traffic = traffic;
         this.nodeId = nodeId;
         this.image = image;
+        this.settings = settings;
         this.peers = peers;
         this.clock = clock;
         this.source = source;
@@ -154,7 +159,8 @@ public final class NodeStats {
             List<StatsSample> samples,
             List<TrafficRate> traffic,
             List<StatsClient> clients,
-            @Nullable List<StatsAlert> alerts) {
+            @Nullable List<StatsAlert> alerts,
+            String retention) {
 
         private static Reading of(NodeStatsResponse response) {
             return new Reading(
@@ -162,7 +168,8 @@ public final class NodeStats {
                     response.samples(),
                     response.traffic(),
                     response.clients(),
-                    response.reportsAlerts() ? response.alerts() : null);
+                    response.reportsAlerts() ? response.alerts() : null,
+                    response.retention());
         }
 
         /** Returns the sum over all labels, or 0. */
@@ -225,8 +232,17 @@ public final class NodeStats {
         return new NodeStatsResponse()
                 .setTimeMs(clock.wallMillis())
                 .setSamples(List.copyOf(samples.values()))
+                .setRetention(request.alerts() ? defaultRetention() : "")
                 .setReportsAlerts(request.alerts())
                 .setAlerts(request.alerts() ? collectAlerts() : List.of());
+    }
+
+    private String defaultRetention() {
+        TopicSettings defaults = TopicSettings.resolve(Map.of(), settings.get());
+        return (defaults.cleanupDelete()
+                        ? "retention.ms=" + defaults.retentionMs() + " and retention.bytes=" + defaults.retentionBytes()
+                        : "no deletion")
+                + (defaults.cleanupCompact() ? ", with compaction" : "");
     }
 
     private List<StatsAlert> collectAlerts() {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.cluster.image.Endpoint;
+import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.stats.NodeStats;
@@ -13,7 +17,11 @@ import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,12 +47,40 @@ class ClusterAlertsTest {
                 .setTopic("t")
                 .setMessage("Held." + AlertSink.RECORDS + "secret");
 
-        alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(held)));
+        alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(held), ""));
 
         assertThat(alerts.list(false))
                 .filteredOn(each -> each.kind().equals(held.kind()))
                 .map(each -> each.message())
                 .containsExactly(shown);
+    }
+
+    @Test
+    void nodesMustHaveTheirOwnAddressesAndTheSameRetention() {
+        List<NodeInfo> nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(id -> new NodeInfo(
+                        id,
+                        1,
+                        new UUID(1, id),
+                        null,
+                        Map.of("client", new Endpoint("host", Math.max(id, 2), "PLAINTEXT")),
+                        NodeState.ACTIVE))
+                .toList();
+        ClusterAlerts alerts = new ClusterAlerts(
+                MetadataImage.EMPTY.apply(new MetadataDelta(1, true, "cluster", nodes, List.of(), Set.of())),
+                topic -> true,
+                topic -> true);
+        List<String> retentions = List.of("", "long", "long", "", "short");
+        for (int id = 0; id < retentions.size(); id++) {
+            alerts.addNode(
+                    id, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(), retentions.get(id)));
+        }
+
+        assertThat(alerts.list(false))
+                .map(each -> each.message())
+                .satisfiesExactly(
+                        address -> assertThat(address).contains("[1, 2]", "host:2"),
+                        retention -> assertThat(retention).contains("node 1 is long", "node 4 is short"));
     }
 
     private static List<Long> thresholds(String rules, Metric metric) {

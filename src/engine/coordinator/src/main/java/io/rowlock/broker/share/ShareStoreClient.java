@@ -89,6 +89,7 @@ final class ShareStoreClient {
         }
         call(writes, batch, () -> store.write(changes), SharePartition::onRoundFailed, outcomes -> i -> {
             SharePartition partition = batch.get(i);
+            noteLock(partition, outcomes.get(i) == Outcome.LOCKED);
             if (outcomes.get(i) == Outcome.LOCKED) {
                 partition.onRoundFailed();
                 scheduler.schedule(LOCKED_PAUSE, () -> writes.add(partition));
@@ -140,6 +141,15 @@ final class ShareStoreClient {
         });
     }
 
+    private synchronized void noteLock(SharePartition partition, boolean isLocked) {
+        if (isLocked) {
+            lastTimeout.onTimeout(
+                    partition.key(), "another session locks a row of rowlock.share_partition", clock.monotonicNanos());
+        } else {
+            lastTimeout.onPersisted(partition.key());
+        }
+    }
+
     private synchronized void log(String operation, @Nullable Throwable failure) {
         if (failure == null) {
             outage.succeeded();
@@ -147,7 +157,7 @@ final class ShareStoreClient {
         } else {
             outage.failed(failure);
             if (Stages.cause(failure) instanceof StatementTimedOutException) {
-                lastTimeout.onTimeout(operation, failure, clock.monotonicNanos());
+                lastTimeout.onTimeout(operation, OutageLogger.reason(failure), clock.monotonicNanos());
             }
         }
     }

@@ -19,6 +19,7 @@ public enum AlertKind {
     COMMITS_FAILING(
             Severity.CRITICAL,
             "End the PostgreSQL session that holds the lock, or reduce the load. See docs/manage/troubleshooting.md."),
+    CONFLICTING_SETTINGS(Severity.WARNING, "Correct the node's settings. See docs/manage/doctor.md."),
     DISK_FULL(Severity.CRITICAL, "Enlarge the disk, or move partitions. See docs/manage/troubleshooting.md."),
     SLOW_DISK(Severity.WARNING, "Check the disk and its limits, or replace it. See docs/manage/sick-nodes.md."),
     NODE_DEMOTED(

@@ -2,7 +2,6 @@ package io.rowlock.broker.coordinator.queue;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
-import io.rowlock.ports.async.OutageLogger;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -11,15 +10,15 @@ public final class LastTimeout {
     /** Twice the longest pause of a key, so that the problem stays listed while a client retries. */
     private static final Duration LISTED_FOR = Duration.ofMinutes(2);
 
-    private record Timeout(String key, String cause, long atNanos) {}
+    private record Timeout(Object key, String cause, long atNanos) {}
 
     private volatile @Nullable Timeout last;
 
-    public void onTimeout(String key, Throwable cause, long nowNanos) {
-        last = new Timeout(key, OutageLogger.reason(cause).lines().findFirst().orElse(""), nowNanos);
+    public void onTimeout(Object key, String cause, long nowNanos) {
+        last = new Timeout(key, cause.lines().findFirst().orElse(""), nowNanos);
     }
 
-    public void onPersisted(String key) {
+    public void onPersisted(Object key) {
         Timeout known = last;
         if (known != null && known.key().equals(key)) {
             last = null;

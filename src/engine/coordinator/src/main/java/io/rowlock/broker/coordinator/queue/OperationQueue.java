@@ -8,6 +8,7 @@ import io.rowlock.broker.partition.storage.GroupCommitDelay;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
@@ -306,7 +307,7 @@ public final class OperationQueue {
         }
         StoreOperation only = batch.get(0);
         long now = nowNanos.getAsLong();
-        lastTimeout.onTimeout(only.key(), cause, now);
+        lastTimeout.onTimeout(only.key(), OutageLogger.reason(cause), now);
         if (!slow.recordTimeout(only.key(), now - sentAtNanos, now)) {
             return false;
         }

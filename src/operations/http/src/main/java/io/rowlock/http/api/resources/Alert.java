@@ -15,6 +15,7 @@ record Alert(
                     "lease-lost",
                     "roll-call",
                     "commits-failing",
+                    "conflicting-settings",
                     "disk-full",
                     "slow-disk",
                     "node-demoted",
