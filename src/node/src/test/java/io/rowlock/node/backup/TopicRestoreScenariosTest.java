@@ -14,6 +14,8 @@ import io.rowlock.protocol.message.DeleteRecordsRequest;
 import io.rowlock.protocol.message.DeleteRecordsResponse;
 import io.rowlock.protocol.message.EndTxnRequest;
 import io.rowlock.protocol.message.EndTxnResponse;
+import io.rowlock.protocol.message.FetchRequest;
+import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.RestoreTopicRequest;
@@ -146,14 +148,8 @@ class TopicRestoreScenariosTest {
     @Test
     void aDamagedBackupReplacesNothing() throws IOException {
         topics.delete(ORDERS);
-        String chunk = site.bucket.objects.keys().stream()
-                .filter(key -> key.endsWith(".chunk"))
-                .findAny()
-                .orElseThrow();
-        byte[] bytes = site.objects().get(chunk, 0, 10_000);
-        bytes[30] ^= 1;
-        site.objects().delete(List.of(chunk));
-        site.objects().put(chunk, List.of(bytes));
+        String chunk = chunks().get(0);
+        flipABit(chunk);
         site.create(ORDERS, Map.of());
         site.produce(ORDERS, null, record("late"));
         topics.send(request().setReplace(true));
@@ -162,6 +158,86 @@ class TopicRestoreScenariosTest {
         assertThat(site.problems()).singleElement().asString().contains("has failed", chunk);
         topics.send(request().setCancel(true));
         assertThat(site.problems()).isEmpty();
+    }
+
+    private List<String> chunks() {
+        return site.bucket.objects.keys().stream()
+                .filter(key -> key.endsWith(".chunk"))
+                .toList();
+    }
+
+    private String writeChunk(String topic) {
+        List<String> earlier = chunks();
+        site.produce(topic, null, record("b"));
+        site.awaitBackup();
+        return chunks().stream().filter(key -> !earlier.contains(key)).findAny().orElseThrow();
+    }
+
+    private void flipABit(String chunk) throws IOException {
+        byte[] bytes = site.objects().get(chunk, 0, 10_000);
+        bytes[30] ^= 1;
+        site.objects().delete(List.of(chunk));
+        site.objects().put(chunk, List.of(bytes));
+    }
+
+    @Test
+    void recordsThatAnOperatorHasGivenUpHoldNoLaterLeaderBack() throws IOException {
+        flipABit(writeChunk(ORDERS));
+        topics.delete(ORDERS);
+        topics.restore(request());
+        for (String value : List.of("true", "false")) {
+            site.advance(5);
+            assertThat(site.alter(ORDERS, "remote.log.copy.disable", value)).isEqualTo(ErrorCode.NONE);
+        }
+        site.awaitBackup();
+        site.restart();
+        assertThat(site.read(ORDERS)).containsExactly("a=");
+    }
+
+    @Test
+    void aDamagedChunkOfARestoredTieredTopicIsAProblemUntilItsRepair() throws IOException {
+        site.create("tiered", Map.of("remote.storage.enable", "true"));
+        writeChunk("tiered");
+        topics.delete("tiered");
+        List<String> earlier = chunks();
+        topics.restore(topics.request("tiered"));
+        site.advance(3);
+        List<String> copies =
+                chunks().stream().filter(key -> !earlier.contains(key)).toList();
+        for (String chunk : copies) {
+            flipABit(chunk);
+        }
+        var fetch = new FetchRequest()
+                .setTopics(List.of(new FetchRequest.FetchTopic()
+                        .setTopic("tiered")
+                        .setPartitions(List.of(new FetchRequest.FetchPartition().setPartitionMaxBytes(1_000)))));
+        site.call(
+                12,
+                fetch,
+                FetchResponse.class,
+                response -> response.responses().get(0).partitions().get(0).errorCode() != 0);
+        site.advance(70);
+        assertThat(site.problems()).singleElement().asString().contains("bucket-failing");
+
+        for (String chunk : copies) {
+            flipABit(chunk);
+        }
+        site.advance(25);
+        assertThat(site.problems()).isEmpty();
+    }
+
+    @Test
+    void anIdFindsAShortLivedTopicThatOnlyManifestsHave() {
+        site.create("brief", Map.of());
+        writeChunk("brief");
+        UUID id = Objects.requireNonNull(site.image().topic("brief")).id();
+        Wait.result(site.store().deleteTopics(List.of(id)));
+        for (int i = 0; i < 10; i++) {
+            site.advance(1);
+            assertThat(topics.send(topics.request("brief").setFormerId(id).setValidateOnly(true))
+                            .errorMessage())
+                    .isNull();
+        }
     }
 
     @Test

@@ -62,7 +62,8 @@ public final class BucketLogs implements RemoteLogs {
         this.uploads = uploads;
         this.cache =
                 new BlockCache(environment, dataDirectory, node.config().sizes().cache());
-        this.reads = new EvictedReads(node, cache);
+        this.reads =
+                new EvictedReads(node, cache, id -> manifests.last().listing(id).index());
     }
 
     public void start() {
@@ -269,7 +270,7 @@ public final class BucketLogs implements RemoteLogs {
         if (running != null && running.leaderEpoch() == leaderEpoch) {
             return !running.isComplete();
         }
-        boolean behind = config.lacksRestoredRecords(partition.key().index(), log)
+        boolean behind = LeaderCatchUp.hasLostRestoredCopy(partition, index(partition), log)
                 || mayLackRecords(partition, leaderEpoch, log, hasOpenTransactions, admitted);
         if (!behind && !manifests.isAwaited()) {
             return false;

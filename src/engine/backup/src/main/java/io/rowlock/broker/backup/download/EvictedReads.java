@@ -2,12 +2,14 @@ package io.rowlock.broker.backup.download;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.backup.format.DamagedObjectException;
 import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.remote.PartitionRead;
 import io.rowlock.log.ReadResult;
 import io.rowlock.ports.async.OutageLogger;
+import io.rowlock.ports.async.Stages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -19,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Serves evicted records from the {@link BlockCache}, and fills it in the background. Thread-safe. */
 final class EvictedReads {
@@ -35,8 +38,11 @@ final class EvictedReads {
 
     private record Position(PartitionId partition, long offset) {}
 
+    private record Damage(long offset, String message) {}
+
     private final BucketContext node;
     private final BlockCache cache;
+    private final Function<PartitionId, PartitionIndex> indexes;
     private final BlockLoader loader;
     private final OutageLogger outage;
     private volatile long failedAtNanos;
@@ -44,8 +50,10 @@ final class EvictedReads {
     // Guarded by this object's lock.
     private final Map<PartitionId, Map<Long, CompletionStage<Void>>> downloads = new HashMap<>();
     private final Set<Position> failed = new HashSet<>();
+    private final Map<PartitionId, Damage> damaged = new LinkedHashMap<>();
 
-    EvictedReads(BucketContext node, BlockCache cache) {
+    EvictedReads(BucketContext node, BlockCache cache, Function<PartitionId, PartitionIndex> indexes) {
+        this.indexes = indexes;
         this.node = node;
         this.cache = cache;
         this.loader = new BlockLoader(node, cache);
@@ -59,6 +67,7 @@ final class EvictedReads {
                     cache.dropIdle();
                     synchronized (this) {
                         failed.clear();
+                        retryDamaged();
                     }
                     return true;
                 })
@@ -73,7 +82,20 @@ final class EvictedReads {
                 .thenRun(this::start);
     }
 
-    void report(AlertSink alerts) {
+    /** A damaged object stays a problem until it is repaired or trimmed, although its readers have given up. */
+    private void retryDamaged() {
+        new LinkedHashMap<>(damaged).forEach((partition, damage) -> {
+            PartitionIndex index = indexes.apply(partition);
+            if (index.start() <= damage.offset() && damage.offset() < index.recordsEnd()) {
+                download(partition, index, damage.offset());
+            } else {
+                damaged.remove(partition);
+            }
+        });
+    }
+
+    synchronized void report(AlertSink alerts) {
+        damaged.values().forEach(damage -> alerts.report(AlertKind.BUCKET_FAILING, "", damage.message()));
         if (node.clock().monotonicNanos() - failedAtNanos < FAILURE_REPORTED_FOR.toNanos()) {
             alerts.report(AlertKind.BUCKET_FAILING, outage);
         }
@@ -140,6 +162,9 @@ final class EvictedReads {
                 .exceptionallyCompose(failure -> {
                     synchronized (this) {
                         outage.failed(failure);
+                        if (Stages.cause(failure) instanceof DamagedObjectException) {
+                            damaged.putIfAbsent(partition, new Damage(offset, String.valueOf(outage.current())));
+                        }
                         failedAtNanos = node.clock().monotonicNanos();
                     }
                     return node.pause(FAILURE_DELAY).thenApply(over -> false);
@@ -158,6 +183,8 @@ final class EvictedReads {
         });
         if (loaded) {
             outage.succeeded();
+            damaged.computeIfPresent(
+                    position.partition(), (id, damage) -> damage.offset() == position.offset() ? null : damage);
         } else {
             failed.add(position);
         }

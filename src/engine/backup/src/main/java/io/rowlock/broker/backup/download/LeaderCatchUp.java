@@ -136,11 +136,10 @@ final class LeaderCatchUp {
         PartitionIndex index = listing.index();
         LogComparison comparison = new LogComparison(index, log);
         if (!comparison.logIsBehind()) {
-            if (partition.settings().remote().lacksRestoredRecords(id.index(), log)) {
+            if (hasLostRestoredCopy(partition, index, log)) {
                 return CompletableFuture.failedFuture(
-                        new IOException("the bucket lacks its restored records from offset "
-                                + log.endOffset() + " on. Delete the topic and restore it again with --id, or set"
-                                + " remote.log.copy.disable=true to continue without them"));
+                        new IOException("the bucket lacks its restored records from offset " + log.endOffset()
+                                + " on. See docs/manage/restore-topic.md"));
             }
             return log.endOffset() == index.recordsEnd()
                     ? endTransactions(index, log)
@@ -164,6 +163,15 @@ final class LeaderCatchUp {
                 .thenCompose(batches -> batches.isReadable()
                         ? append(batches, index).thenApply(result -> Outcome.CONTINUE)
                         : endTransactions(index, log));
+    }
+
+    /** A shorter copy does not count, because it is the backup of a log whose other records an operator has given up. */
+    static boolean hasLostRestoredCopy(Partition partition, PartitionIndex index, LogSnapshot log) {
+        return index.end() == 0
+                && partition
+                        .settings()
+                        .remote()
+                        .lacksRestoredRecords(partition.key().index(), log);
     }
 
     /** Without them, the leader would append the retry of a batch below {@code from} again. */

@@ -158,7 +158,8 @@ public final class RestoreRequests {
                         && !id.equals(replaced)
                         && (request.formerId().equals(NO_ID)
                                 || request.formerId().equals(id)),
-                timed ? request.beforeMs() : Long.MAX_VALUE);
+                timed ? request.beforeMs() : Long.MAX_VALUE,
+                !request.formerId().equals(NO_ID));
         if (found.isEmpty()) {
             throw new RestoreException(
                     ErrorCode.RESOURCE_NOT_FOUND,

@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.undo.TopicRestore;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.ListDeletedTopicsResponse.DeletedTopic;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,6 +36,8 @@ final class SavedTopics {
 
     /** Older deletions are still found by their names. */
     private static final int LISTED_MAX = 200;
+
+    private static final Duration SCAN_LIMIT = Duration.ofSeconds(10);
 
     /** @param source as in {@link TopicRestore} */
     record Found(String source, long atMillis, SavedTopic topic) {
@@ -98,7 +101,7 @@ final class SavedTopics {
     }
 
     /** The last state before that time of each topic with this name, the latest first. */
-    List<Found> find(String name, Predicate<UUID> ids, long beforeMillis) throws IOException {
+    List<Found> find(String name, Predicate<UUID> ids, long beforeMillis, boolean isKnownToExist) throws IOException {
         Map<UUID, Found> byId = new LinkedHashMap<>();
         BinaryOperator<Found> fuller = BinaryOperator.maxBy(Comparator.comparingLong(Found::records)
                 .thenComparing(each -> each.topic().complete()));
@@ -123,11 +126,27 @@ final class SavedTopics {
         List<ManifestId> manifests = node.bucket().manifests(0).stream()
                 .filter(id -> after < id.startedAtMillis() && id.startedAtMillis() < beforeMillis)
                 .toList();
-        search(manifests, topic -> topic.name().equals(name) && ids.test(topic.id()))
-                .ifPresent(found -> byId.merge(found.topic().id(), found, fuller));
+        Predicate<TopicInfo> wanted = topic -> topic.name().equals(name) && ids.test(topic.id());
+        Optional<Found> last = search(manifests, wanted);
+        if (last.isEmpty() && byId.isEmpty() && isKnownToExist) {
+            last = scan(manifests, wanted);
+        }
+        last.ifPresent(found -> byId.merge(found.topic().id(), found, fuller));
         return byId.values().stream()
                 .sorted(Comparator.comparingLong(Found::atMillis).reversed())
                 .toList();
+    }
+
+    /** Reads each manifest from the latest on, for as long as a request can wait. */
+    private Optional<Found> scan(List<ManifestId> manifests, Predicate<TopicInfo> wanted) throws IOException {
+        long deadline = node.clock().monotonicNanos() + SCAN_LIMIT.toNanos();
+        Optional<Found> found = Optional.empty();
+        for (int i = manifests.size() - 1;
+                i >= 0 && found.isEmpty() && node.clock().monotonicNanos() - deadline < 0;
+                i--) {
+            found = in(manifests.get(i), wanted);
+        }
+        return found;
     }
 
     /** Goes back in doubling steps, and then bisects. It can miss a topic that existed for less time than has passed since. */

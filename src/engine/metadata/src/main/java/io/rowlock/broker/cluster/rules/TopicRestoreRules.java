@@ -59,7 +59,10 @@ final class TopicRestoreRules {
         Loss.report(
                 entries,
                 losses(origin, offsets, kept, outdated).stream()
-                        .map(message -> new Loss("the restore of topic " + topic.name(), topic.name(), message))
+                        .map(message -> new Loss(
+                                "the restore of topic " + topic.name(),
+                                topic.name(),
+                                "Topic " + topic.name() + " is restored. " + message))
                         .toList());
         job.removeFrom(entries);
     }
