@@ -87,7 +87,7 @@ record Failback(LinkEnvironment node, LinkClient client) {
                             subject,
                             "it has an extra tail that the source lacks: " + String.join(", ", tails)
                                     + ". Save those records in another topic, with any earlier transaction that the failover has aborted."
-                                    + " rowlock doctor lists its offset in the other cluster. Then delete this topic. The link then copies it again"));
+                                    + " rowlock doctor lists that transaction's first offset in the other cluster. Then delete this topic. The link then copies it again"));
         }
         return progress.all(local, report -> report.lastStableOffset() == report.logEnd())
                 ? Optional.empty()

@@ -74,7 +74,10 @@ public enum StateKind {
                     "A copy returns as an ordinary topic. If the source restores its topic, the copy stops. `link status` lists both.",
                     RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK),
-            kept("The link copies the missing records again. It stops with a problem if the source has compacted the last record that the copy has.", LOST_DISK, RESTORE),
+            kept(
+                    "The link copies the missing records again. It stops with a problem if the source has compacted the last record that the copy has.",
+                    LOST_DISK,
+                    RESTORE),
             kept("A copy that cannot be verified stops, with a problem in `link status`.", LOST_COMMITS, REBUILD),
             reset("Copying ends. The command prints what was not copied.", FAILOVER),
             rejected("Add them in the source.", ADDED_PARTITIONS),

@@ -107,7 +107,7 @@ final class SinkPlan {
                 .map(position -> position == null ? 0 : position.nextOffset())
                 .toList();
         String message =
-                event + ". It has skipped any records of the deleted topic from these offsets on, by partition: "
+                event + ". It has skipped any records of its previous topic from these offsets on, by partition: "
                         + offsets.stream().map(String::valueOf).collect(Collectors.joining(",", "{", "}"));
         changes.parked().add(Parked.at(0, offsets.get(0), Reason.RECORDS_DELETED, message));
     }
@@ -134,7 +134,7 @@ final class SinkPlan {
         }
         noteSkipped(
                 sink,
-                "Another topic was restored than the one that the sink had read last, so it continues at the restored end");
+                "The restored topic is not the one that the sink read last. The sink continues at the restored end");
     }
 
     /** A promoted or restored copy has the source's offsets up to its copied end, but other leader epochs. */
