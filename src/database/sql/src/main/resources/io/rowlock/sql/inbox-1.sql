@@ -117,7 +117,7 @@ BEGIN
         SELECT array_agg(DISTINCT topic_id) INTO topic_ids FROM taken WHERE topic_id IS NOT NULL;
         IF cardinality(topic_ids) > 1 THEN
             RAISE EXCEPTION 'The positions of group "%" belong to several topics with the name "%"', box.from_group, box.topic
-                USING ERRCODE = 'RL002', HINT = 'Call rowlock.move_positions if it was restored or promoted, or else reset the outdated ones.';
+                USING ERRCODE = 'RL002', HINT = 'Call rowlock.move_positions if the topic was restored or promoted, or else rowlock.reset_position.';
         END IF;
     END IF;
     UPDATE rowlock.sink SET topic_id = topic_ids[1] WHERE id = box.sink_id;
@@ -220,7 +220,7 @@ BEGIN
             IF EXISTS (SELECT FROM rowlock.sink AS s LEFT JOIN rowlock.topic AS t USING (topic_id)
                 WHERE s.id = box.sink_id AND s.topic_id IS NOT NULL AND t.name IS NULL) THEN
                 RAISE EXCEPTION 'The positions of inbox "%" belong to a deleted topic, so group "%" would not get them', name, box.from_group
-                    USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Open it until a node has read the restored topic. To lose them, pass force => true.';
+                    USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'Open the inbox, and wait until a node has read the restored topic. To discard the positions, pass force => true.';
             END IF;
         END IF;
         PERFORM rowlock.inbox_hand_back(box);

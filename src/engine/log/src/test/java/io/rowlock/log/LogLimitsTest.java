@@ -255,7 +255,8 @@ class LogLimitsTest {
 
     private PartitionLog reopened(PartitionLog log, LogConfig config) throws IOException {
         log.close(true);
-        LogOpenContext clean = new LogOpenContext(true, log.durability().recoveryPoint(), 0, (point, start) -> {});
+        LogOpenContext clean = new LogOpenContext(
+                true, log.durability().recoveryPoint(), log.view().logStartOffset(), (point, start) -> {});
         return PartitionLog.open(
                 environment(disk), DIRECTORY, new UUID(7, 8), config, ProducerStateConfig.DEFAULT, clean);
     }

@@ -3,6 +3,7 @@ package io.rowlock.broker.doctor;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,7 @@ final class ConflictingSettings {
         Map<Endpoint, Set<Integer>> nodes = new HashMap<>();
         image.nodes().stream()
                 .filter(NodeInfo::isServing)
-                .forEach(node -> node.endpoints()
-                        .values()
+                .forEach(node -> neededEndpoints(node)
                         .forEach(endpoint -> nodes.computeIfAbsent(endpoint, any -> new TreeSet<>())
                                 .add(node.id())));
         return nodes.entrySet().stream()
@@ -31,6 +31,14 @@ final class ConflictingSettings {
                 .toList();
     }
 
+    /** A node with external listeners for peers and for clients may keep another one on the loopback address of its own host. */
+    private static Collection<Endpoint> neededEndpoints(NodeInfo node) {
+        List<Endpoint> external = node.endpoints().values().stream()
+                .filter(each -> !each.host().matches("localhost|127\\..*|::1"))
+                .toList();
+        return external.size() > 1 ? external : node.endpoints().values();
+    }
+
     /** Compares a node's default retention with the first one that was reported. */
     Optional<String> ofRetention(int node, String retention) {
         if (firstRetention.isEmpty()) {
@@ -39,7 +47,8 @@ final class ConflictingSettings {
         }
         return retention.isEmpty() || retention.equals(firstRetention)
                 ? Optional.empty()
-                : Optional.of("The default of node " + firstNode + " is " + firstRetention + ". That of node " + node
-                        + " is " + retention + ". What one replica has deleted is lost when it leads.");
+                : Optional.of("The default retention of node " + firstNode + " is " + firstRetention + ". That of node "
+                        + node + " is " + retention
+                        + ". When a replica becomes the leader, the others delete what it has deleted.");
     }
 }

@@ -241,7 +241,7 @@ public final class NodeStats {
         TopicSettings defaults = TopicSettings.resolve(Map.of(), settings.get());
         return (defaults.cleanupDelete()
                         ? "retention.ms=" + defaults.retentionMs() + " and retention.bytes=" + defaults.retentionBytes()
-                        : "no deletion")
+                        : "unlimited")
                 + (defaults.cleanupCompact() ? ", with compaction" : "");
     }
 

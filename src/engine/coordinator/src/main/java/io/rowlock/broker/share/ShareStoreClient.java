@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -39,10 +40,14 @@ final class ShareStoreClient {
     private static final int BATCH_SIZE_MAX = 500;
     private static final Duration LOCKED_PAUSE = Duration.ofMillis(200);
 
+    /** A takeover or a reset holds the row for a shorter time. */
+    private static final Duration LOCK_REPORTED_AFTER = Duration.ofSeconds(5);
+
     private final ShareStateStore store;
     private final Scheduler scheduler;
     private final OutageLogger outage;
     private final LastTimeout lastTimeout = new LastTimeout();
+    private final Map<SharePartition, Long> lockedSinceNanos = new WeakHashMap<>();
     private final Clock clock;
     private final Batcher<SharePartitionLoader> takeovers;
     private final Batcher<SharePartition> writes;
@@ -142,11 +147,12 @@ final class ShareStoreClient {
     }
 
     private synchronized void noteLock(SharePartition partition, boolean isLocked) {
-        if (isLocked) {
-            lastTimeout.onTimeout(
-                    partition.key(), "another session locks a row of rowlock.share_partition", clock.monotonicNanos());
-        } else {
+        long now = clock.monotonicNanos();
+        if (!isLocked) {
+            lockedSinceNanos.remove(partition);
             lastTimeout.onPersisted(partition.key());
+        } else if (now - lockedSinceNanos.computeIfAbsent(partition, any -> now) > LOCK_REPORTED_AFTER.toNanos()) {
+            lastTimeout.onTimeout(partition.key(), "another session locks a row of rowlock.share_partition", now);
         }
     }
 

@@ -21,14 +21,13 @@ public final class SegmentGaps {
 
     public static final String FIRST_SEGMENTS_REMEDY =
             "restore them, or move the partition's directory away if another replica is in sync."
-                    + " To give their records up, stop the node, and set the partition's offset in recovery-point-offset-checkpoint to 0."
-                    + " If this replica then leads, the others delete them too";
+                    + " To continue without their records, see docs/manage/troubleshooting-files.md";
 
     private SegmentGaps() {}
 
     /**
      * Whether the checkpoints know of synced records before the first segment. As a leader, such a replica would make the others delete those
-     * records too. The checkpoint of the log start may be lost instead, which leader epochs that begin within the log prove.
+     * records too. If the leader epochs begin within the log, only the log start checkpoint was lost.
      */
     public static boolean lacksFirstSegments(
             long firstBase, long logStart, long recoveryPoint, LongToIntFunction epochOf) {

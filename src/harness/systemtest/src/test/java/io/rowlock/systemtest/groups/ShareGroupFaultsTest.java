@@ -14,6 +14,9 @@ import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,6 +93,25 @@ class ShareGroupFaultsTest {
             awaitProgress.run();
             // The next leader has only the state that survived the crash of PostgreSQL.
             cluster.kill(LEADER, awaitProgress);
+            finish(work);
+        }
+    }
+
+    @Test
+    void aLockedRowIsAProblem() throws IOException, SQLException {
+        try (GroupWork work = new GroupWork(cluster, group, List.of(REPLICAS));
+                Connection sql = cluster.processes().postgres().access().connect();
+                Statement statement = sql.createStatement()) {
+            start(work, "worker", SHORT_WORK);
+            work.awaitProgress(Kind.CONFIRMED);
+            statement.execute("BEGIN; SELECT FROM rowlock.share_partition FOR UPDATE");
+            Wait.until(
+                    "doctor lists it",
+                    () -> cluster.node(LEADER)
+                            .run("doctor", "-b", cluster.bootstrap())
+                            .out()
+                            .contains("locks a row"));
+            statement.execute("ROLLBACK");
             finish(work);
         }
     }

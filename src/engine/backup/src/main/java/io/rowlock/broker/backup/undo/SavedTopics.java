@@ -101,7 +101,7 @@ final class SavedTopics {
     }
 
     /** The last state before that time of each topic with this name, the latest first. */
-    List<Found> find(String name, Predicate<UUID> ids, long beforeMillis, boolean isKnownToExist) throws IOException {
+    List<Found> find(String name, Predicate<UUID> ids, long beforeMillis, boolean hasId) throws IOException {
         Map<UUID, Found> byId = new LinkedHashMap<>();
         BinaryOperator<Found> fuller = BinaryOperator.maxBy(Comparator.comparingLong(Found::records)
                 .thenComparing(each -> each.topic().complete()));
@@ -128,7 +128,7 @@ final class SavedTopics {
                 .toList();
         Predicate<TopicInfo> wanted = topic -> topic.name().equals(name) && ids.test(topic.id());
         Optional<Found> last = search(manifests, wanted);
-        if (last.isEmpty() && byId.isEmpty() && isKnownToExist) {
+        if (last.isEmpty() && byId.isEmpty() && hasId) {
             last = scan(manifests, wanted);
         }
         last.ifPresent(found -> byId.merge(found.topic().id(), found, fuller));

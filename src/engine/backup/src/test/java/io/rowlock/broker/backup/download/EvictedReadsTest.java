@@ -67,7 +67,8 @@ class EvictedReadsTest {
         PartitionIndex index = upload();
         EvictedReads reads = new EvictedReads(
                 node,
-                new BlockCache(new LogEnvironment(new SimDisk(1), clock, new SimRandom(1)), Path.of("/data"), 1 << 20));
+                new BlockCache(new LogEnvironment(new SimDisk(1), clock, new SimRandom(1)), Path.of("/data"), 1 << 20),
+                any -> PartitionIndex.EMPTY);
         int waits = 0;
         for (long offset = 0; offset < CHUNKS; ) {
             if (reads.read(PARTITION, index, offset, CHUNKS, 1, true, false) instanceof PartitionRead.Found found) {

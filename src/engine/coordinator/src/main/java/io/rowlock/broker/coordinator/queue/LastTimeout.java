@@ -5,7 +5,7 @@ import io.rowlock.broker.alert.AlertSink;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a queue's last statement that timed out, until its key is written again. Needs one writer at a time. */
+/** Reports the last statement that timed out, until its key is written again. Needs one writer at a time. */
 public final class LastTimeout {
     /** Twice the longest pause of a key, so that the problem stays listed while a client retries. */
     private static final Duration LISTED_FOR = Duration.ofMinutes(2);

@@ -50,10 +50,8 @@ final class DeadLetterBatch {
                         letter.rejected()
                                 ? "Offset rejected by client."
                                 : "Offset delivery count exceeded the threshold.")));
-        if (timestamp >= 0 && key == null && value == null) {
-            headers.add(header("timestamp", timestamp));
-        }
-        long size = RECORD_OVERHEAD_MAX;
+        RecordReader.Header time = header("timestamp", timestamp);
+        long size = RECORD_OVERHEAD_MAX + size(time.key()) + size(time.value());
         for (RecordReader.Header header : headers) {
             size += size(header.key()) + size(header.value());
         }
@@ -61,6 +59,9 @@ final class DeadLetterBatch {
         boolean fits = size + content <= room;
         if (!fits && count > 0) {
             return false;
+        }
+        if (timestamp >= 0 && (!fits || content == 0)) {
+            headers.add(time);
         }
         builder.add(nowMillis, fits ? key : null, fits ? value : null, headers);
         room -= fits ? size + content : size;

@@ -42,7 +42,7 @@ class DeadLetterBatchTest {
         try (RecordReader reader = RecordReader.open(new RecordBatch(batch.build()), MAX_BYTES)) {
             assertThat(reader.next()).isTrue();
             assertThat(reader.value()).isNull();
-            assertThat(reader.headers()).hasSize(6);
+            assertThat(reader.headers()).hasSize(7);
         }
     }
 }

@@ -89,8 +89,9 @@ final class Findings {
         return PARTITION + partition;
     }
 
-    static boolean isAboutPartition(LinkFinding finding) {
-        return finding.subject().startsWith(PARTITION);
+    static boolean isAboutPartitionOf(LinkFinding finding, List<LocalTopic> topics) {
+        String subject = finding.subject().replaceFirst("-\\d+$", "");
+        return topics.stream().anyMatch(topic -> topic.isCopying() && subject.equals(PARTITION + topic.name()));
     }
 
     /** Names the topic's first partition that waits for an operator. */

@@ -159,7 +159,7 @@ final class LinkSession {
                     case PAUSED ->
                         sync().sampleEnds()
                                 .thenApply(ends -> lasting.list().stream()
-                                        .filter(Findings::isAboutPartition)
+                                        .filter(each -> Findings.isAboutPartitionOf(each, topics()))
                                         .toList());
                     case RUNNING, PROMOTED ->
                         inTurn(current -> current.run(null))
