@@ -6,7 +6,6 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
-import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,12 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that today's build continues with each release's {@link SampleRecovery}. */
+@LongTier
 class ReleasedRecoveryTest {
     static List<Release> releases() {
         return Release.THIRD.andLater().stream().skip(1).toList();
     }
 
-    @SafetyTier
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("releases")
     void aNodeContinuesWhereTheKilledReleaseStopped(Release release, @TempDir Path bucket) throws Exception {
@@ -35,7 +34,6 @@ class ReleasedRecoveryTest {
     }
 
     @Test
-    @LongTier
     void thisBuildCanBeRecorded(@TempDir Path bucket) throws Exception {
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("recovery-database"));
                 RowlockProcess node = node(postgres)) {
