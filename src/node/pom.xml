@@ -15,6 +15,7 @@
   <description>The Quarkus application</description>
 
   <properties>
+    <test.tuning>${simulation.tuning}</test.tuning>
     <tests.standalone>%regex[io/rowlock/(cli/.*|node/((bucket|command|tls)/.*|Architecture))Test.class]</tests.standalone>
   </properties>
 

@@ -2,7 +2,6 @@ package io.rowlock.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import java.nio.file.Path;
@@ -27,10 +26,7 @@ class NodeTransactionV1Test extends TransactionContract {
     @Override
     TestServer start(Path home) {
         Map<String, String> settings = Map.of("rowlock.feature-upgrade", "manual");
-        return withProtocolV1(
-                TestServer.process(
-                        RowlockProcess.in(TestServers.freshHome("contract-v1"), TestServers.nodeOptions(), settings)),
-                UpgradeType.UPGRADE);
+        return withProtocolV1(TestServer.process(TestServers.node("contract-v1", settings)), UpgradeType.UPGRADE);
     }
 
     @Test

@@ -17,7 +17,7 @@ public final class LoadPace {
 
     private LoadPace() {}
 
-    /** The factor for the pause between two requests: the load average per CPU, from 1 to {@value #SLOWDOWN_MAX}. */
+    /** The factor for the pause between two requests: twice the load average per CPU, from 1 to {@value #SLOWDOWN_MAX}. */
     public static int slowdown() {
         if (Boolean.getBoolean(LOWEST_RATE)) {
             return SLOWDOWN_MAX;
@@ -25,7 +25,7 @@ public final class LoadPace {
         if (!Tier.isSafety()) {
             return 1;
         }
-        int perCpu = (int) (SYSTEM.getSystemLoadAverage() / SYSTEM.getAvailableProcessors());
-        return Math.max(1, Math.min(SLOWDOWN_MAX, perCpu));
+        int factor = (int) (2 * SYSTEM.getSystemLoadAverage() / SYSTEM.getAvailableProcessors());
+        return Math.max(1, Math.min(SLOWDOWN_MAX, factor));
     }
 }

@@ -1,5 +1,6 @@
 package io.rowlock.systemtest;
 
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
 import java.util.Map;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -40,6 +41,9 @@ public final class SharedBroker implements ParameterResolver, TestExecutionExcep
                         "broker",
                         key -> {
                             ServerProcess server = Target.current().create("shared", SETTINGS);
+                            if (server instanceof RowlockProcess node) {
+                                node.useBuildsJava();
+                            }
                             server.start();
                             return server;
                         },

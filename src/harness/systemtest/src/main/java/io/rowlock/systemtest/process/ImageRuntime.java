@@ -38,6 +38,8 @@ record ImageRuntime(List<String> launcher) {
     private static ImageRuntime of(Path java, Path home, String... cacheOptions) {
         List<String> launcher = new ArrayList<>(ImageFiles.launcher(java, home));
         launcher.add(INITIAL_HEAP);
+        // Java writes its warnings about the cache to standard output, which tests of commands parse.
+        launcher.add("-Xlog:aot*=error");
         launcher.addAll(List.of(cacheOptions));
         return new ImageRuntime(List.copyOf(launcher));
     }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -102,8 +103,9 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
      */
     private int whoConnects(int port, int to) {
         int proxy = Integer.parseInt(node(to).setting("rowlock.listeners.peer.advertised-port"));
+        LongPredicate isOwner = SocketOwners.of(port, proxy);
         for (int id = 1; id <= nodes.size(); id++) {
-            if (node(id).isAlive() && SocketOwners.has(node(id).pid(), port, proxy)) {
+            if (node(id).isAlive() && isOwner.test(node(id).pid())) {
                 return id;
             }
         }

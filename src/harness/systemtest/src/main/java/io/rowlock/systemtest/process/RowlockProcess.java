@@ -59,6 +59,11 @@ public final class RowlockProcess extends ServerProcess {
         this.runtime = runtime;
     }
 
+    /** From its next start on, the node runs from its jar on the build's Java, in every tier. */
+    public void useBuildsJava() {
+        runtime = null;
+    }
+
     /** Sets a value on the command line, from the next start on. */
     public void set(String name, String value) {
         settings.put(name, value);

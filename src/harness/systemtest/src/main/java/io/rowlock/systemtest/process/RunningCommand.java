@@ -72,11 +72,6 @@ public final class RunningCommand implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Whether this process has connected from one local port to the other. Thread-safe. */
-    public boolean hasConnection(int fromPort, int toPort) {
-        return process.isAlive() && SocketOwners.has(process.pid(), fromPort, toPort);
-    }
-
     /** Sends SIGSTOP. */
     public void pause() {
         Signals.send("STOP", List.of(process.pid()));

@@ -1,5 +1,6 @@
 package io.rowlock.systemtest.process;
 
+import io.rowlock.testkit.tier.Tier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class ServerProcess implements Brokers, AutoCloseable {
     private static final Duration START_LIMIT = Duration.ofMinutes(8);
-    private static final Duration START_POLL_INTERVAL = Duration.ofMillis(20);
+    /** A benchmark needs the exact time of a start. The safety tier needs the CPU time of the probes more. */
+    private static final Duration START_POLL_INTERVAL = Duration.ofMillis(Tier.isSafety() ? 150 : 20);
+
     private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
     /** Covers a large tree, and the retries while a killed server's children still write into it. */
     private static final Duration DELETE_LIMIT = Duration.ofMinutes(10);

@@ -6,26 +6,36 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /** Finds the process that opened a TCP connection on 127.0.0.1. Supports Linux, with IPv4 and IPv6. */
-final class SocketOwners {
+public final class SocketOwners {
+    /** Java's sockets are in the first table, unless the kernel has no IPv6. */
+    private static final List<Path> TABLES = Stream.of("/proc/net/tcp6", "/proc/net/tcp")
+            .map(Path::of)
+            .filter(Files::exists)
+            .toList();
+
     private SocketOwners() {}
 
-    /** Whether it is that process which has connected from one port to the other: connections to others may have the same local port. */
-    static boolean has(long pid, int localPort, int remotePort) {
-        return inode(localPort, remotePort)
-                .map(inode -> hasSocket(pid, "socket:[" + inode + "]"))
-                .orElse(false);
+    /**
+     * Returns a test of whether a process id has the connection between two ports. Connections to other ports may have the same local port.
+     * The search takes milliseconds, so use one result for all candidates.
+     */
+    public static LongPredicate of(int localPort, int remotePort) {
+        Optional<String> socket = inode(localPort, remotePort).map(inode -> "socket:[" + inode + "]");
+        return pid -> socket.isPresent() && hasSocket(pid, socket.get());
     }
 
     /** Columns of /proc/net/tcp: number, local address, remote address, state, ..., the tenth is the inode. */
     private static Optional<String> inode(int localPort, int remotePort) {
         String local = String.format(":%04X", localPort);
         String remote = String.format(":%04X", remotePort);
-        for (String table : List.of("/proc/net/tcp", "/proc/net/tcp6")) {
-            try (Stream<String> lines = Files.lines(Path.of(table))) {
-                Optional<String> inode = lines.map(line -> line.strip().split("\\s+", -1))
+        for (Path table : TABLES) {
+            try (Stream<String> lines = Files.lines(table)) {
+                Optional<String> inode = lines.filter(line -> line.contains(local))
+                        .map(line -> line.strip().split("\\s+", -1))
                         .filter(columns -> columns.length > 9
                                 && columns[1].endsWith(local)
                                 && columns[2].endsWith(remote)
@@ -45,7 +55,7 @@ final class SocketOwners {
     private static boolean hasSocket(long pid, String name) {
         try (Stream<Path> open = Files.list(Path.of("/proc/" + pid + "/fd"))) {
             return open.anyMatch(file -> leadsTo(file, name));
-        } catch (IOException ended) {
+        } catch (IOException | UncheckedIOException ended) {
             return false;
         }
     }

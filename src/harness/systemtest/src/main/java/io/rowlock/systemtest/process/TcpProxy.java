@@ -29,7 +29,7 @@ public final class TcpProxy implements AutoCloseable {
     private static final int CHUNK = 64 << 10;
     private static final int BACKLOG = 100;
     private static final int CONNECT_LIMIT_MS = 1_000;
-    private static final long PAUSE_NANOS = 50_000_000;
+    private static final long PAUSE_NANOS = 100_000_000;
 
     private final int port = FreePorts.take();
     private final IntSupplier target;

@@ -21,10 +21,15 @@ public final class TestServers {
         return home;
     }
 
-    /** A node that is not yet started, with its directory named after {@code name}. With JVM options, it runs on the build's Java. */
+    /** A node that is not yet started, with its directory named after {@code name}. With JVM options other than a heap limit, it runs on the build's Java. */
     public static RowlockProcess node(String name, Map<String, String> settings, String... jvmOptions) {
-        RowlockProcess node = RowlockProcess.in(freshHome(name), nodeOptions(jvmOptions), settings);
-        if (jvmOptions.length == 0) {
+        return node(freshHome(name), settings, jvmOptions);
+    }
+
+    /** Like {@link #node(String, Map, String...)}, in a given directory. */
+    public static RowlockProcess node(Path home, Map<String, String> settings, String... jvmOptions) {
+        RowlockProcess node = RowlockProcess.in(home, nodeOptions(jvmOptions), settings);
+        if (Stream.of(jvmOptions).allMatch(option -> option.startsWith("-Xmx"))) {
             ImageRuntime.ofThisTier().ifPresent(node::useRuntime);
         }
         return node.withPostgresTemplate();

@@ -7,6 +7,7 @@ import io.rowlock.systemtest.process.DatabaseServer;
 import io.rowlock.systemtest.process.Link;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
+import io.rowlock.systemtest.process.SocketOwners;
 import io.rowlock.systemtest.process.TcpProxy;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.port.FreePorts;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -78,9 +80,10 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
 
     /** The test's own clients get a link that is never cut. */
     private Link clientLink(int fromPort, int node) {
+        LongPredicate isOwner = SocketOwners.of(fromPort, advertisedPorts.getOrDefault(node, 0));
         return services.stream()
                 .flatMap(service -> service.instances.stream())
-                .filter(instance -> instance.process().hasConnection(fromPort, advertisedPorts.getOrDefault(node, 0)))
+                .filter(instance -> isOwner.test(instance.process().pid()))
                 .map(instance -> instance.nodesLink)
                 .findFirst()
                 .orElseGet(Link::new);

@@ -44,7 +44,7 @@ class RestoreDrillTest {
     void aDrillLeavesTheOriginalUnchanged() throws Exception {
         try (RowlockCluster original =
                         RowlockCluster.direct(home.resolve("original"), 2, TestServers.nodeOptions(), id -> settings);
-                RowlockProcess drill = RowlockProcess.in(home.resolve("drill"), TestServers.nodeOptions(), settings)) {
+                RowlockProcess drill = TestServers.node(home.resolve("drill"), settings)) {
             original.start();
             String topic =
                     Clients.topic(original, "orders", List.of(List.of(2, 1)), Map.of("min.insync.replicas", "2"));

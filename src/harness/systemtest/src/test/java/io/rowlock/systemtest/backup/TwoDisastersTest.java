@@ -62,8 +62,7 @@ class TwoDisastersTest {
     private final PostgresServer postgres = PostgresServer.start(home.resolve("shop"));
     private final OutboxDatabase shop = OutboxDatabase.create(postgres.access(), "shop");
     private final RowlockProcess original = TestServers.node("original", production());
-    private final RowlockProcess restored =
-            RowlockProcess.in(home.resolve("restored"), TestServers.nodeOptions(), production());
+    private final RowlockProcess restored = TestServers.node(home.resolve("restored"), production());
     private final RowlockProcess standby = TestServers.node(
             "standby",
             Map.of(

@@ -58,12 +58,12 @@ class FullDiskTest {
         new Random(5).nextBytes(noise);
         Path home = TestServers.freshHome("full-disk");
         try (SmallDisk disk = SmallDisk.mount(kind, home.resolve("small"), DISK_MIB);
-                RowlockProcess server = RowlockProcess.in(
+                RowlockProcess server = TestServers.node(
                         home,
-                        TestServers.nodeOptions("-Xmx512m"),
                         Map.of(
                                 "rowlock.data-dir", disk.root().resolve("data").toString(),
-                                "rowlock.log.disk-reserve", Long.toString(RESERVE)))) {
+                                "rowlock.log.disk-reserve", Long.toString(RESERVE)),
+                        "-Xmx512m")) {
             try {
                 run(kind, disk, server);
             } catch (AssertionError | ConditionTimeoutException e) {

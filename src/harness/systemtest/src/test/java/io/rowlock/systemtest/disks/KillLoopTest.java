@@ -3,6 +3,7 @@ package io.rowlock.systemtest.disks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.LoadPace;
 import io.rowlock.systemtest.NumberedRecords;
 import io.rowlock.systemtest.OutputOnFailure;
 import io.rowlock.systemtest.Target;
@@ -53,6 +54,8 @@ class KillLoopTest {
             .toList();
 
     private volatile boolean stopping;
+    /** The producers use their full rate before a kill. */
+    private volatile boolean isKillDue;
 
     @Test
     @Timeout(1800)
@@ -69,8 +72,10 @@ class KillLoopTest {
             logs.add(new ReadBack(new TopicPartition(topic, p), records, PARTITIONS, PRODUCERS, IDEMPOTENT));
         }
         for (int round = 1; round <= ROUNDS && failures.isEmpty(); round++) {
+            isKillDue = true;
             awaitAcknowledged(total() + RECORDS_OF_A_ROUND);
             server.kill();
+            isKillDue = false;
             server.start();
             for (ReadBack log : logs) {
                 log.read(server);
@@ -129,7 +134,7 @@ class KillLoopTest {
                         records.record(producer, number),
                         (metadata, failure) -> answered(producer, number, metadata, failure));
                 if (n % 50 == 49) {
-                    Thread.sleep(10);
+                    Thread.sleep(isKillDue ? 10 : 10L * LoadPace.slowdown());
                 }
             }
         } catch (RuntimeException | InterruptedException e) {
