@@ -2,7 +2,9 @@ package io.rowlock.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.erasure.DeletionState;
+import io.rowlock.broker.partition.Partition;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.message.AlterLinkRequest;
@@ -14,6 +16,7 @@ import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -93,8 +96,7 @@ class StandbyScenariosTest {
         assertThat(primary.read(PEOPLE)).contains("later=later");
     }
 
-    @Test
-    void aFailoverNamesTheFirstOffsetThatItAborts() {
+    private void copyAnOpenTransaction() {
         var init = new InitProducerIdRequest().setTransactionalId("open").setTransactionTimeoutMs(60_000);
         var producer = primary.call(5, init, InitProducerIdResponse.class, response -> response.errorCode() == 0);
         primary.produce(
@@ -104,6 +106,44 @@ class StandbyScenariosTest {
                         .producer(producer.producerId(), producer.producerEpoch(), 0)
                         .transactional());
         primary.advance(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aFailoverAbortsOnlyAfterItHasStoredTheLoss(boolean kills) {
+        copyAnOpenTransaction();
+        Partition replica = Objects.requireNonNull(Objects.requireNonNull(standby.node.run())
+                .replica(standby.topic(PEOPLE).id(), 0));
+        stopStoreWhenCopyingEnds(replica);
+        var failover = new AlterLinkRequest().setName("link").setOperation(LinkOperation.FAILOVER.code());
+        standby.call(0, failover, AlterLinkResponse.class, any -> standby.world.conditions.isUnreachableFrom(1));
+        primary.advance(5);
+        assertThat(replica.view().endOffset()).isEqualTo(2);
+
+        standby.world.conditions.setDown(false);
+        if (kills) {
+            standby.restart();
+        }
+        run(LinkOperation.FAILOVER);
+        standby.write(PEOPLE, "later");
+
+        assertThat(standby.problems())
+                .filteredOn(each -> each.message().contains("aborted from offset 1 on"))
+                .hasSize(1);
+    }
+
+    /** Checks more often than a request can reach the store. */
+    private void stopStoreWhenCopyingEnds(Partition replica) {
+        if (Objects.requireNonNull(replica.settings().link()).state() == LinkedTopic.State.COPYING) {
+            standby.world.scheduler.schedule(Duration.ofNanos(50_000), () -> stopStoreWhenCopyingEnds(replica));
+        } else {
+            standby.world.conditions.setDown(true);
+        }
+    }
+
+    @Test
+    void aFailoverNamesTheFirstOffsetThatItAborts() {
+        copyAnOpenTransaction();
         run(LinkOperation.FAILOVER);
         primary.advance(1);
 

@@ -17,6 +17,7 @@ import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.log.transaction.LinkBoundary;
+import io.rowlock.net.BoundedLog;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.SerialExecutor;
 import io.rowlock.ports.async.Stages;
@@ -25,6 +26,7 @@ import io.rowlock.protocol.message.LinkProgressResponse;
 import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -34,10 +36,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -53,22 +57,28 @@ public final class LinkedPartitions {
     /** A promoted partition lacks its boundary only after an unclean election. */
     private static final Duration PROMOTED_INTERVAL = Duration.ofSeconds(5);
 
+    private static final CompletionStage<List<ActiveProducer>> NONE_ABORTED =
+            CompletableFuture.completedStage(List.of());
+
     private final LinkEnvironment environment;
     private final Executor executor =
             new SerialExecutor(failure -> LOG.log(System.Logger.Level.ERROR, "A task of a link failed", failure));
     private final HistoryWriter history;
+    private final BoundedLog failures;
     private final Map<String, AtomicLong> copiedBytes = new ConcurrentHashMap<>();
 
     // Confined to the executor.
     private final Map<String, LinkCopier> copiers = new TreeMap<>();
     private final Map<String, String> unusable = new HashMap<>();
     private final Map<CopyHistory.Key, List<Long>> aborted = new HashMap<>();
+    private final Set<Partition> writingBoundary = new HashSet<>();
     private Scheduler.@Nullable Timer timer;
     private boolean stopped;
 
     public LinkedPartitions(LinkEnvironment environment) {
         this.environment = environment;
         this.history = new HistoryWriter(environment, executor);
+        this.failures = new BoundedLog(LOG, environment.clock(), 5, Duration.ofMinutes(1));
     }
 
     /** Listens to metadata changes. */
@@ -132,40 +142,72 @@ public final class LinkedPartitions {
         return log != null && link.needsBoundary(partition.key().index(), log.startOffset());
     }
 
+    /** After a failure, the next {@link #update} tries again. */
     private void writeBoundary(Partition partition, LinkedTopic link) {
+        if (!writingBoundary.add(partition)) {
+            return;
+        }
         partition
                 .linkedLog()
-                .writeBoundary()
-                .thenAcceptAsync(
-                        producers -> {
-                            if (!producers.isEmpty()) {
-                                onAborted(partition, link, producers);
+                .state()
+                .thenCompose(state -> state != null && state.readOnly()
+                        ? reportAndAbort(partition, link, state.view().leaderEpoch())
+                        : NONE_ABORTED)
+                .whenCompleteAsync(
+                        (producers, failure) -> {
+                            writingBoundary.remove(partition);
+                            if (failure != null) {
+                                failures.log(
+                                        System.Logger.Level.WARNING,
+                                        () -> "Partition " + partition
+                                                + " stays read-only until PostgreSQL has stored which transactions"
+                                                + " its failover aborts: " + LinkException.describe(failure));
+                            } else if (!producers.isEmpty()) {
+                                aborted.put(
+                                        new CopyHistory.Key(
+                                                link.copyId(), partition.key().index()),
+                                        ids(producers));
                             }
                         },
                         executor);
     }
 
+    /**
+     * Stores the loss first, because the boundary clears the producer state that it comes from. Copying has ended, so the open
+     * transactions stay the same within the leader epoch.
+     */
+    private CompletionStage<List<ActiveProducer>> reportAndAbort(
+            Partition partition, LinkedTopic link, int leaderEpoch) {
+        BooleanSupplier leads = () -> partition.view().leaderEpoch() == leaderEpoch;
+        return partition
+                .activeProducers()
+                .thenApply(all -> all.stream()
+                        .filter(producer -> producer.txnFirstOffset() >= 0)
+                        .sorted(Comparator.comparingLong(ActiveProducer::txnFirstOffset))
+                        .toList())
+                .thenCompose(open -> open.isEmpty() || !leads.getAsBoolean()
+                        ? CompletableFuture.completedFuture(null)
+                        : report(partition, link, open))
+                .thenCompose(
+                        stored -> leads.getAsBoolean() ? partition.linkedLog().writeBoundary() : NONE_ABORTED);
+    }
+
+    private static List<Long> ids(List<ActiveProducer> producers) {
+        return producers.stream().map(ActiveProducer::producerId).toList();
+    }
+
     /** The source may have committed these transactions, so what an operator must save there begins below the copied end. */
-    private void onAborted(Partition partition, LinkedTopic link, List<ActiveProducer> producers) {
-        List<Long> ids = producers.stream().map(ActiveProducer::producerId).toList();
-        aborted.put(new CopyHistory.Key(link.copyId(), partition.key().index()), ids);
-        long first = producers.stream()
-                .mapToLong(ActiveProducer::txnFirstOffset)
-                .min()
-                .orElseThrow();
+    private CompletionStage<Void> report(Partition partition, LinkedTopic link, List<ActiveProducer> producers) {
+        long first = producers.get(0).txnFirstOffset();
         Loss loss = new Loss(
                 "the failover of link " + link.link(),
                 partition.key().topic(),
                 "Transactions in partition " + partition + " are aborted from offset " + first
                         + " on. They may be committed in the source, and in other partitions. Their producers are "
-                        + ids + ".");
-        environment
-                .metadata()
-                .updateEntries(entries -> Loss.report(entries, List.of(loss)))
-                .exceptionally(failure -> {
-                    LOG.log(System.Logger.Level.ERROR, "Cannot store this loss: " + loss.message(), failure);
-                    return null;
-                });
+                        + ids(producers) + ".");
+        return Loss.in(environment.image()).contains(loss)
+                ? CompletableFuture.completedFuture(null)
+                : environment.metadata().updateEntries(entries -> Loss.report(entries, List.of(loss)));
     }
 
     private void updateCopiers(Map<String, LinkDefinition> links, Map<String, List<Partition>> copying) {
