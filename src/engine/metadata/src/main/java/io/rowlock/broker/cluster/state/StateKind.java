@@ -39,7 +39,9 @@ public enum StateKind {
             kept("Within the [limits of the detection](../design/restore.md#limits).", LOST_COMMITS),
             reset("Records after the recoverable time may be lost. The report has the end offsets.", RESTORE),
             reset("The lag is lost, and the command prints its offsets.", FAILOVER),
-            kept("A topic with records that the other cluster lacks is rejected.", FAILBACK),
+            kept(
+                    "A topic is rejected if it has records that the other cluster lacks, or if compaction there has removed their last common record.",
+                    FAILBACK),
             reset("Deleted. Backups keep them for `backup-retention`.", RECREATED_TOPIC),
             kept(
                     "The backup lacks the topic while `remote.log.copy.disable` is set, which `rowlock doctor` lists.",
