@@ -39,7 +39,8 @@ public final class InstallScript {
             "table-3",
             "inbox-1",
             "inbox-2",
-            "position-4");
+            "position-4",
+            "position-5");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */
     private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+) AS(.*?;)$");

@@ -12,6 +12,7 @@ import io.rowlock.store.metadata.TestDatabase;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 import org.eclipse.microprofile.config.Config;
@@ -19,6 +20,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
+import org.postgresql.util.PSQLWarning;
 
 /** Tests {@code rowlock.consume} in an application's database. */
 @QuarkusTest
@@ -91,6 +93,24 @@ class ApplicationPositionsTest extends ConsumeContract {
         assertThat(consume("9, NULL, '" + PROMOTED + "', 9")).isFalse();
         assertThat(consume("11, 10, '" + PROMOTED + "', 0")).isTrue();
         assertThatThrownBy(() -> consume("20, NULL, '" + TOPIC + "', 7")).hasMessageStartingWith("RL002");
+    }
+
+    @Test
+    void aLateMoveWarnsOfRepeatedRecordsAndNamesTheRemedy() throws SQLException {
+        assertThat(consume("19")).isTrue();
+        query("SELECT rowlock.consume('behind', 't', 0, 9), rowlock.consume('with id', 't', 0, 19, NULL, '" + TOPIC
+                + "')");
+        try (Connection connection = connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("SELECT * FROM rowlock.move_positions('t', '" + PROMOTED + "', '{10}')");
+
+            PSQLWarning warning = (PSQLWarning) statement.getWarnings();
+            assertThat((Throwable) warning).hasMessageContaining("\"g\" in t-0 is lowered from 20 to 10");
+            assertThat((Throwable) warning.getNextWarning()).isNull();
+            String hint = String.valueOf(warning.getServerErrorMessage().getHint());
+            statement.execute(hint.substring(hint.indexOf("SELECT")));
+        }
+        assertThat(consume("19")).isFalse();
     }
 
     @Test
