@@ -40,7 +40,8 @@ public final class InstallScript {
             "inbox-1",
             "inbox-2",
             "position-4",
-            "position-5");
+            "position-5",
+            "table-4");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */
     private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+) AS(.*?;)$");

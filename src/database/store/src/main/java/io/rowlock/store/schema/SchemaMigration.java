@@ -100,7 +100,8 @@ public final class SchemaMigration {
                                 "table-3",
                                 "position-3",
                                 "inbox-1",
-                                "inbox-2")
+                                "inbox-2",
+                                "table-4")
                         .collect(Collectors.toMap(name -> name, InstallScript::part)))
                 .lockRetryCount(-1)
                 .callbacks(announcement);

@@ -7,6 +7,7 @@ import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresAccess;
 import java.sql.SQLException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,6 +135,45 @@ class TableMigrationTest extends TableFixture {
         shop.own("TRUNCATE emptied");
 
         awaitParked("emptied", "TABLE_EMPTIED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"whole, whole", "part, part_rest"})
+    void aTruncatedPartitionIsReportedAndOtherMaintenanceIsNot(String name, String truncated) {
+        createTopic(name, 1);
+        shop.own("""
+                CREATE TABLE %1$s (key text, value jsonb) PARTITION BY LIST (key);
+                CREATE TABLE %1$s_a PARTITION OF %1$s FOR VALUES IN ('a');
+                CREATE TABLE %1$s_b PARTITION OF %1$s FOR VALUES IN ('b');
+                CREATE TABLE %1$s_c PARTITION OF %1$s FOR VALUES IN ('c');
+                CREATE TABLE %1$s_nested PARTITION OF %1$s DEFAULT PARTITION BY LIST (key);
+                CREATE TABLE %1$s_rest PARTITION OF %1$s_nested DEFAULT;
+                SELECT rowlock.materialize('%1$s', '%1$s')""".formatted(name));
+        send(name, 0, 1, "a=1", "b=1", "c=1", "d=1");
+        awaitRead(name, 4);
+        send(name, 0, 1, "a", "b");
+        awaitRead(name, 6);
+        for (String maintenance : List.of(
+                "VACUUM FULL %s_a",
+                "ALTER TABLE %s ADD noise float DEFAULT random()",
+                "TRUNCATE %s_a",
+                "DROP TABLE %s_c",
+                "VACUUM FULL %s")) {
+            shop.own(maintenance.formatted(name), "SELECT rowlock.table_observe(s) FROM rowlock.sink AS s");
+        }
+        send(name, 0, 1, "a=2");
+        awaitRows(name, "a=2", "d=1");
+        awaitParked(name);
+
+        shop.own("TRUNCATE " + truncated);
+        send(name, 0, 1, "e=1");
+        awaitRead(name, 8);
+        awaitParked(name, "TABLE_EMPTIED");
+
+        shop.own("SELECT rowlock.dematerialize('%1$s'); TRUNCATE %1$s; SELECT rowlock.materialize('%1$s', '%1$s')"
+                .formatted(name));
+        awaitRows(name, "a=2", "c=1", "d=1", "e=1");
+        awaitParked(name);
     }
 
     @Test
