@@ -7,6 +7,7 @@ import io.rowlock.protocol.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * The exclusive right to commit a group's offsets. The holder is a static member of the consumer protocol (KIP-848), without a
@@ -42,16 +43,37 @@ public final class GroupLock implements AutoCloseable {
 
     /** Restarts the session timeout. Fails if the lock is lost. */
     public void renew() {
-        epoch = heartbeat(epoch, "join the group " + groupId);
+        epoch = usingDatabase(() -> heartbeat(epoch, "join the group " + groupId));
     }
 
     public Map<TopicPartition, GroupAdmin.Progress> offsets() {
-        return group.offsets(GroupAdmin.CONSUMER);
+        return usingDatabase(() -> group.offsets(GroupAdmin.CONSUMER));
     }
 
     /** Fails if the lock is lost. */
     public void commit(Map<TopicPartition, Long> offsets) {
-        group.commit(memberId, epoch, offsets);
+        usingDatabase(() -> {
+            group.commit(memberId, epoch, offsets);
+            return offsets;
+        });
+    }
+
+    /** A coordinator delays its response while PostgreSQL is down, so the failure itself names only the node. */
+    private <T> T usingDatabase(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (CommandException e) {
+            if (e.reason() != CommandException.Reason.UNAVAILABLE) {
+                throw e;
+            }
+            String message = "The group " + groupId
+                    + " is unavailable, because PostgreSQL or the group's coordinator is down or slow."
+                    + " Run rowlock doctor, and try again. " + e.getMessage();
+            ErrorCode error = e.error();
+            throw error == null
+                    ? new CommandException(e.reason(), message, e)
+                    : new CommandException(e.reason(), error, message);
+        }
     }
 
     /** A failure is only logged, because the holder's work is done and the lock expires. */
@@ -77,7 +99,9 @@ public final class GroupLock implements AutoCloseable {
             if (response.errorCode() == ErrorCode.UNRELEASED_INSTANCE_ID.code()) {
                 throw AdminErrors.failure(
                         ErrorCode.UNRELEASED_INSTANCE_ID,
-                        "Another request is using the group " + groupId + ": try again later.");
+                        "Another request is using the group " + groupId
+                                + ", or has failed while PostgreSQL or a node was down. Try again later: a failed request holds the group until PostgreSQL is up"
+                                + " and group.consumer.session.timeout.ms has passed.");
             }
             AdminErrors.check(response.errorCode(), response.errorMessage(), action);
             return response.memberEpoch();

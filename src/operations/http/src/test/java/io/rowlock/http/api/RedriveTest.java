@@ -196,6 +196,31 @@ class RedriveTest extends OnOneNode {
         assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("job", "job");
     }
 
+    @Test
+    void aRecordThatIsNewerThanADeadLetterWithoutItsTimestampIsNotSent() {
+        String source = api.topic("newer", 1);
+        String letters = api.topic("dlq.newer", 1);
+        long now = System.currentTimeMillis();
+        api.produce(source, "{'value':'job','timestamp':" + now + "}");
+        String origin = String.join(
+                ",",
+                header("__dlq.errors.topic", "newer"),
+                header("__dlq.errors.partition", "0"),
+                header("__dlq.errors.offset", "0"));
+        String letter = "{'timestamp':%d,'headers':[%s]}";
+        api.produce(
+                letters,
+                letter.formatted(now - 1001, origin),
+                letter.formatted(now - 1000, origin),
+                letter.formatted(now - 1001, origin + "," + header("__dlq.errors.timestamp", Long.toString(now))));
+
+        JsonNode skipped = api.post(letters + "/redrive", "{'all':true}").get("skippedRecords");
+
+        assertThat(skipped.findValuesAsText("offset")).containsExactly("0");
+        assertThat(skipped.at("/0/reason").asText()).contains("newer than the dead letter");
+        assertThat(each(api.get(source + "/records"), "/value/text")).hasSize(3);
+    }
+
     @ParameterizedTest
     @CsvSource({"late_retry_5000, late, 1, 7", "downstream, downstream, 0, 3"})
     void aDeadLetterOfARetryTopicHasItsFirstOrigin(String failedIn, String topic, int partition, String offset) {
@@ -278,7 +303,11 @@ class RedriveTest extends OnOneNode {
         first.post(letters + "/redrive", "{'all':true}");
         api.post(letters + "/redrive", "{'all':true}");
 
-        assertThat(rejections).singleElement().asString().startsWith("Another request");
+        assertThat(rejections)
+                .singleElement()
+                .asString()
+                .startsWith("Another request")
+                .contains("PostgreSQL");
         assertThat(each(api.get(source + "/records"), "/value/text")).containsExactly("a");
 
         api.expect(204, "DELETE", "/groups/rowlock-redrive.contended-letters", "");

@@ -39,6 +39,9 @@ final class Redrive {
     private static final int LETTERS_MAX = 10_000;
     private static final int REPORTED_SKIPS_MAX = 100;
 
+    /** How far a producer's clock may be ahead of that of the node that writes a dead letter. */
+    private static final long CLOCK_SKEW_MILLIS = 1_000;
+
     record RedriveResult(
             int redriven,
             int skipped,
@@ -209,6 +212,13 @@ final class Redrive {
             skip(letter, "It has no copy of the original record, which no longer exists.");
             return;
         }
+        if (mayBeAnotherRecord(content, letter, origin)) {
+            skip(
+                    letter,
+                    "It has no copy of the original record, and the record at that offset is newer than the dead letter."
+                            + " The topic may have been re-created. If that record is the right one, produce it again yourself.");
+            return;
+        }
         chunk.add(content);
         byte[] key = content.key();
         if (partition == null && key != null) {
@@ -222,9 +232,20 @@ final class Redrive {
         run.add(copy);
     }
 
+    /** Without a copy or the original's timestamp, the only evidence is that an original precedes its dead letter. */
+    private static boolean mayBeAnotherRecord(IncomingRecord found, IncomingRecord letter, DeadLetter origin) {
+        return !hasCopy(letter)
+                && origin.timestamp() == null
+                && found.timestampMillis() - CLOCK_SKEW_MILLIS > letter.timestampMillis();
+    }
+
+    private static boolean hasCopy(IncomingRecord letter) {
+        return letter.key() != null || letter.value() != null;
+    }
+
     /** A share group's dead letter never has the original headers, and by default no key or value either. */
     private @Nullable IncomingRecord original(IncomingRecord letter, DeadLetter origin, @Nullable Integer partition) {
-        boolean hasCopy = letter.key() != null || letter.value() != null;
+        boolean hasCopy = hasCopy(letter);
         Long offset = origin.offset();
         if (partition == null || offset == null || (hasCopy && !call.may(AclOperation.READ, origin.topic()))) {
             return hasCopy ? letter : null;
