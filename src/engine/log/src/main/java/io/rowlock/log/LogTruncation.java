@@ -71,6 +71,7 @@ final class LogTruncation {
     void truncateFullyAndStartAt(long offset, byte @Nullable [] producerSnapshot, LogConfig config) throws IOException {
         // A crash here can leave any prefix of the old log. Deleted segments must not reappear with it.
         removal.renameDeletedSegments();
+        discardOutdatedEpochs();
         lowerCheckpoints(0, 0);
         replaceEvictedProducers(producerSnapshot, offset);
         TruncationMarker.create(disk, directory);
@@ -91,6 +92,15 @@ final class LogTruncation {
         LeaderEpochs before = contents.view().epochs();
         apply(truncator.truncateUnpublished(contents.view()));
         finish(before);
+    }
+
+    /** Outdated epochs may cover deleted segments. Without the checkpointed log start, recovery would report those as missing. */
+    private void discardOutdatedEpochs() throws IOException {
+        sync.postponeCapturedEpochs();
+        if (!sync.areEpochsDurable() && contents.view().segmentBaseOffset(0) > 0) {
+            sync.epochsChanged();
+            deleteEpochCheckpoint();
+        }
     }
 
     /** This step writes data, so a full disk can reject it. It runs before any record is removed. */

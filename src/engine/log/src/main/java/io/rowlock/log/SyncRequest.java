@@ -102,7 +102,7 @@ public final class SyncRequest {
         if (withIndexes) {
             active.syncIndexes();
         }
-        if (epochs != null) {
+        if (epochs != null && !epochsPostponed) {
             replaceEpochs(epochs);
         } else if (withDirectory) {
             disk.syncDirectory(directory);
@@ -146,7 +146,11 @@ public final class SyncRequest {
         }
     }
 
-    /** Whether the disk was too full for the leader epoch file. Everything else is durable. */
+    void postponeEpochs() {
+        epochsPostponed = epochs != null;
+    }
+
+    /** Whether a full disk or a truncation has left the leader epoch file unwritten. Everything else is durable. */
     boolean epochsPostponed() {
         return epochsPostponed;
     }

@@ -54,6 +54,7 @@ final class SyncState {
     private boolean epochAssigned;
 
     private boolean inFlight;
+    private @Nullable SyncRequest inFlightRequest;
     private Captured captured = Captured.NOTHING;
     private int generation;
 
@@ -143,6 +144,13 @@ final class SyncState {
         epochAssigned = true;
     }
 
+    /** Leaves the epoch file to the next sync, if the captured one has not written it yet. */
+    void postponeCapturedEpochs() {
+        if (inFlightRequest != null) {
+            inFlightRequest.postponeEpochs();
+        }
+    }
+
     /** See {@link LogDurability#areEpochsDurable}. */
     boolean areEpochsDurable() {
         boolean beingWritten = captured.epochsChanged() || captured.epochsPostponed() || captured.epochAssigned();
@@ -181,6 +189,7 @@ final class SyncState {
         capturedSize = view.segmentSizeInBytes(view.segmentCount() - 1);
         capturedSinceJournaled = true;
         inFlight = true;
+        inFlightRequest = request;
         return request;
     }
 
@@ -212,6 +221,7 @@ final class SyncState {
     /** Returns whether the request was captured after the last truncation. */
     boolean complete(SyncRequest request, boolean synced) throws IOException {
         inFlight = false;
+        inFlightRequest = null;
         request.releaseFiles();
         if (synced && request.withMetadata()) {
             metadataUnsynced = false;

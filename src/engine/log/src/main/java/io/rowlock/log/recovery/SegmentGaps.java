@@ -26,13 +26,14 @@ public final class SegmentGaps {
     private SegmentGaps() {}
 
     /**
-     * Whether the checkpoints know of synced records before the first segment. As a leader, such a replica would make the others delete those
-     * records too. If the leader epochs begin within the log, only the log start checkpoint was lost.
+     * Whether the recovery point or the leader epochs know of records between the log start and the first segment. As a leader, such a
+     * replica would make the others delete those records too. A new log has no recovery point, but its first sync writes the epochs.
+     * If they begin within the log, only the log start checkpoint was lost.
      */
     public static boolean lacksFirstSegments(
             long firstBase, long logStart, long recoveryPoint, LongToIntFunction epochOf) {
-        boolean beginsHere = epochOf.applyAsInt(firstBase - 1) < 0 && epochOf.applyAsInt(Long.MAX_VALUE) >= 0;
-        return logStart < Math.min(firstBase, recoveryPoint) && !beginsHere;
+        boolean hasEpochs = epochOf.applyAsInt(Long.MAX_VALUE) >= 0;
+        return logStart < firstBase && (hasEpochs ? epochOf.applyAsInt(firstBase - 1) >= 0 : logStart < recoveryPoint);
     }
 
     /**

@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,6 +188,30 @@ class AlteredDirectoryTest {
             disk.replace(LogFiles.log(LOG, 0), segment);
         } else {
             CheckpointFile.write(disk, ROOT.resolve("recovery-point-offset-checkpoint"), Map.of(PARTITION, 0L));
+        }
+        assertThat(open(start()).view().logStartOffset()).isEqualTo(restores ? 0 : 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRemovedFirstSegmentIsNoticedBeforeTheFirstRecoveryPoint(boolean restores) throws IOException {
+        run(false);
+        Objects.requireNonNull(open(start()).durability().captureSync()).run();
+        byte[] segment = disk.readAll(LogFiles.log(LOG, 0));
+        remove("00000000000000000000.");
+        for (int start = 0; start < 2; start++) {
+            LogDirectory directory = start();
+            assertThatThrownBy(() -> open(directory)).hasMessageContaining("below offset 10 are missing");
+            directory.markCleanShutdown(1);
+        }
+        assertThat(new DirectoryCheck(disk, ROOT)
+                        .run(any -> true, Runnable::run)
+                        .toString())
+                .contains("below offset 10 are missing");
+        if (restores) {
+            disk.replace(LogFiles.log(LOG, 0), segment);
+        } else {
+            remove(LogFiles.EPOCHS);
         }
         assertThat(open(start()).view().logStartOffset()).isEqualTo(restores ? 0 : 10);
     }

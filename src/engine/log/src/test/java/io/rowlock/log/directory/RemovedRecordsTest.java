@@ -17,6 +17,7 @@ import io.rowlock.log.TruncationPostponedException;
 import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.compaction.CompactionRun;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
+import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.record.CompressionType;
@@ -162,6 +163,45 @@ class RemovedRecordsTest {
                     .isFalse();
         }
         assertThat(crashes).isGreaterThan(POWER_LOSSES / 2);
+    }
+
+    @Test
+    void aPowerLossInTheFirstSyncIsNotTakenForARemovedSegment() throws IOException {
+        int operation = 0;
+        do {
+            crashInFirstSync(0, ++operation);
+        } while (!disk.exists(log.directory().resolve(LogFiles.EPOCHS)));
+        for (int seed = 0; seed < 3 * POWER_LOSSES; seed++) {
+            crashInFirstSync(seed, operation);
+
+            losePower();
+
+            assertThat(log.view().logStartOffset()).isZero();
+        }
+    }
+
+    private void crashInFirstSync(int seed, int operation) throws IOException {
+        create(seed);
+        disk.syncDirectory(ROOT);
+        append(Batches.plain(2, 1));
+        log.roll();
+        append(Batches.plain(2, 1));
+        SyncRequest request = Objects.requireNonNull(log.durability().captureSync());
+        disk.crashAtOperation(operation);
+        assertThat(catchThrowable(request::run)).isInstanceOf(SimulatedCrashException.class);
+        disk.killProcess();
+    }
+
+    @Test
+    void aSyncFromBeforeAFullTruncationLeavesNoEpochsOfTheOldSegments() throws IOException {
+        append(Batches.plain(2, 1));
+        SyncRequest request = Objects.requireNonNull(log.durability().captureSync());
+        log.truncateFullyAndStartAt(9);
+        request.run();
+
+        losePower();
+
+        assertThat(log.view().logStartOffset()).isEqualTo(9);
     }
 
     /** Compaction ignores transactions below the log start offset, so their records must never return. */
