@@ -136,6 +136,7 @@ public final class PartitionServices {
                 partitions,
                 directory,
                 logStarts,
+                diskReserve,
                 clock,
                 scheduler,
                 threads.readers(),

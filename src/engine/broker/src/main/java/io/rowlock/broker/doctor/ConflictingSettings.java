@@ -49,6 +49,6 @@ final class ConflictingSettings {
                 ? Optional.empty()
                 : Optional.of("The default retention of node " + firstNode + " is " + firstRetention + ". That of node "
                         + node + " is " + retention
-                        + ". When a replica becomes the leader, the others delete what it has deleted.");
+                        + ". All replicas delete records by the default of their current leader.");
     }
 }

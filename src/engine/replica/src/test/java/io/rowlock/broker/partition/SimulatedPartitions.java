@@ -238,6 +238,7 @@ public final class SimulatedPartitions {
                 fresh,
                 opened,
                 starts,
+                freshReserve,
                 clock,
                 scheduler,
                 Runnable::run,

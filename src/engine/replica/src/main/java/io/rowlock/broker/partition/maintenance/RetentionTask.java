@@ -7,6 +7,7 @@ import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.reporting.RetentionReporter;
+import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.retention.ExpiryCheck;
@@ -37,6 +38,7 @@ public final class RetentionTask {
     private final ReplicaManager partitions;
     private final LogDirectory directory;
     private final LogStartOffsetManager starts;
+    private final DiskReserve reserve;
     private final Clock clock;
     private final Scheduler scheduler;
     private final Executor readers;
@@ -49,6 +51,7 @@ public final class RetentionTask {
             ReplicaManager partitions,
             LogDirectory directory,
             LogStartOffsetManager starts,
+            DiskReserve reserve,
             Clock clock,
             Scheduler scheduler,
             Executor readers,
@@ -57,6 +60,7 @@ public final class RetentionTask {
         this.partitions = partitions;
         this.directory = directory;
         this.starts = starts;
+        this.reserve = reserve;
         this.clock = clock;
         this.scheduler = scheduler;
         this.readers = readers;
@@ -110,7 +114,7 @@ public final class RetentionTask {
             if (log == null) {
                 return;
             }
-            RetentionConfig retention = partition.settings().log().retention();
+            RetentionConfig retention = limitsOf(partition, view);
             ExpiryCheck expiry = new ExpiryCheck(validatedSince);
             try {
                 long firstRetained = partition.settings().remote().tiered()
@@ -130,6 +134,16 @@ public final class RetentionTask {
                     logFailure(partition, e);
                 }
             }
+        }
+
+        /**
+         * A follower adopts the leader's log start, because its own defaults or clock may expire records that the leader retains. On a
+         * full disk it stops fetching and receives no log start, so only its own limits can make room.
+         */
+        private RetentionConfig limitsOf(Partition partition, PartitionView view) {
+            return view.status() == PartitionView.Status.LEADING || reserve.lacksSpace()
+                    ? partition.settings().log().retention()
+                    : RetentionConfig.KEEP_ALL;
         }
 
         /** Only the leader evicts, because a follower's log may have diverged from the bucket. Followers adopt its local start. */

@@ -40,6 +40,9 @@ public final class DiskReserve {
 
     private static final Duration DISK_FULL_LOG_INTERVAL = Duration.ofMinutes(1);
 
+    /** Much longer than a follower waits between two attempts to append. */
+    private static final Duration SHORTAGE_MEMORY = Duration.ofSeconds(30);
+
     private final Disk disk;
     private final Path directory;
     private final long reserveBytes;
@@ -61,6 +64,7 @@ public final class DiskReserve {
     private volatile long recheckThreshold;
     private volatile long freeBytes;
     private volatile boolean lowOnSpace;
+    private volatile long lastShortageNanos;
     private volatile String rejectionMessage = "";
     private volatile boolean stopped;
     private volatile int idleChecks;
@@ -80,6 +84,7 @@ public final class DiskReserve {
         this.clock = clock;
         this.scheduler = scheduler;
         this.watcher = watcher;
+        this.lastShortageNanos = clock.monotonicNanos() - SHORTAGE_MEMORY.toNanos();
         this.diskFullLoggedNanos = new AtomicLong(clock.monotonicNanos() - DISK_FULL_LOG_INTERVAL.toNanos());
     }
 
@@ -97,6 +102,11 @@ public final class DiskReserve {
     /** The error message for a request that needs disk space while the disk is low on space, otherwise null. */
     public @Nullable String lowSpaceMessage() {
         return lowOnSpace ? rejectionMessage : null;
+    }
+
+    /** Whether the disk is low on space, or an append has just failed for lack of it, as under a quota. */
+    public boolean lacksSpace() {
+        return lowOnSpace || clock.monotonicNanos() - lastShortageNanos < SHORTAGE_MEMORY.toNanos();
     }
 
     /** Reports the result of the last disk check. Any thread. */
@@ -120,6 +130,7 @@ public final class DiskReserve {
             return true;
         }
         totalReservedBytes.addAndGet(-bytes);
+        lastShortageNanos = clock.monotonicNanos();
         largestRejected.accumulateAndGet(bytes, Math::max);
         if (!lowOnSpace) {
             requestCheck();
@@ -136,6 +147,7 @@ public final class DiskReserve {
     public void onDiskFull(PartitionKey partition) {
         long last = diskFullLoggedNanos.get();
         long now = clock.monotonicNanos();
+        lastShortageNanos = now;
         if (now - last >= DISK_FULL_LOG_INTERVAL.toNanos() && diskFullLoggedNanos.compareAndSet(last, now)) {
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -3,6 +3,7 @@ package io.rowlock.broker.partition.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.FixedRandom;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -38,6 +39,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deletion of segments by retention. */
 class RetentionTaskTest {
@@ -173,6 +176,46 @@ class RetentionTaskTest {
         node.pass(SimulatedPartitions.RETENTION_INTERVAL);
         assertThat(log(partition).startOffset()).isEqualTo(2);
         assertThat(log(partition).endOffset()).isEqualTo(4);
+    }
+
+    /** Returns a replica that has three segments, and has then lost the leadership. */
+    private Partition follow(int leader) throws IOException {
+        node.retention = ONE_HOUR;
+        append(start(), 3);
+        return node.assign(
+                SimulatedPartitions.topic("a", 1, new PartitionInfo(0, leader, 6, 1, List.of(1, 2), List.of(1, 2))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, -1})
+    void aFollowerWithAShorterRetentionStillHasAllRecordsWhenItLeads(int leader) throws IOException {
+        Partition partition = follow(leader);
+        node.pass(Duration.ofMinutes(70));
+        node.syncAll();
+        node.retention = RetentionConfig.KEEP_ALL;
+        node.assign(SimulatedPartitions.topic("a", 1, new PartitionInfo(0, 1, 7, 2, List.of(1, 2), List.of(1, 2))));
+        assertThat(partition.view().leaderLog().startOffset()).isZero();
+    }
+
+    @Test
+    void aFollowerDeletesAllSegmentsBelowTheLogStartOfItsLeader() throws IOException {
+        follow(2).followerLog().appendFromLeader(6, Unpooled.EMPTY_BUFFER, 3, 3, Runnable::run);
+        for (int round = 0; round < 2; round++) {
+            node.pass(SimulatedPartitions.RETENTION_INTERVAL);
+            node.syncAll();
+        }
+        assertThat(segmentFiles()).containsExactly("00000000000000000003.log");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, -1})
+    void aFollowerOnAFullDiskMakesRoomByItsOwnRetention(int leader) throws IOException {
+        node.diskReserveBytes = 1 << 20;
+        Partition partition = follow(leader);
+        node.disk.setCapacity(node.diskReserveBytes);
+        node.pass(Duration.ofMinutes(70));
+        node.syncAll();
+        assertThat(log(partition).startOffset()).isEqualTo(3);
     }
 
     @Test

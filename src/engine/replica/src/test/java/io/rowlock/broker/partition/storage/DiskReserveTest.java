@@ -67,6 +67,20 @@ class DiskReserveTest {
     }
 
     @Test
+    void aRejectedAppendCountsAsALackOfSpaceForAWhile() {
+        disk.setCapacity(RESERVE + 2 * MARGIN);
+        reserve.start();
+        assertThat(reserve.lacksSpace()).isFalse();
+        assertThat(reserve.tryReserve(3 * MARGIN)).isFalse();
+        lookAgain();
+        lookAgain();
+        assertThat(reserve.lowSpaceMessage()).isNull();
+        assertThat(reserve.lacksSpace()).isTrue();
+        scheduler.advance(Duration.ofMinutes(1));
+        assertThat(reserve.lacksSpace()).isFalse();
+    }
+
+    @Test
     void reservedButUnwrittenBytesCountAtTheNextCheck() throws IOException {
         disk.setCapacity(RESERVE + 100);
         reserve.start();
