@@ -231,7 +231,7 @@ final class PartitionCheck {
                     file,
                     -1,
                     -1,
-                    "a sync failed here; the next start rewrites the data that may not have reached the disk"));
+                    "the replica was offline; the next start rewrites the data that may not have reached the disk"));
         } else if (name.endsWith(".deleted") || name.endsWith(".tmp") || name.equals(LogFormats.TRUNCATING)) {
             findings.add(Finding.note(file, -1, -1, "a leftover, which the next start removes"));
         } else if (name.endsWith(".cleaned") || name.equals(LogFiles.SWAP_INCOMPLETE) || name.endsWith(".swap")) {

@@ -77,7 +77,7 @@ public final class SyncFailureMarker {
         disk.deleteIfExists(directory.resolve(LogFiles.SYNC_FAILED));
         LOG.log(
                 System.Logger.Level.WARNING,
-                "{0}: a sync failed before the last shutdown. Rewrote {1} bytes that may not have reached the disk.",
+                "{0}: the replica was offline, and an earlier error names the cause. Rewrote {1} bytes as a precaution, in case they had not reached the disk.",
                 directory,
                 Long.toString(bytes));
     }

@@ -17,6 +17,7 @@ import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.DiskEvent;
 import io.rowlock.testkit.DiskFaults;
+import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
@@ -200,5 +201,22 @@ class SyncFailureMarkerTest {
         Machine machine = new Machine(1);
         machine.directory.markSyncFailed(PARTITION);
         assertThat(machine.disk.exists(DIRECTORY)).isFalse();
+    }
+
+    @Test
+    void theWarningBlamesNoSyncForAReplicaThatWasOffline() throws IOException {
+        Machine machine = new Machine(1);
+        append(machine.open(), WRITTEN);
+        machine.restartProcess();
+        machine.directory.markSyncFailed(PARTITION);
+        quiet.close();
+        try (LoggedWarnings warnings = new LoggedWarnings(SyncFailureMarker.class.getName())) {
+            machine.open();
+            assertThat(warnings.messages())
+                    .singleElement()
+                    .asString()
+                    .contains("was offline")
+                    .doesNotContain("sync");
+        }
     }
 }
