@@ -463,4 +463,19 @@ class DamagedSegmentTest {
             assertThat(committed()).as("%d bytes", size).isEqualTo(before);
         }
     }
+
+    @Test
+    void theScrubFindsEachFlippedBitOfATransactionIndexWithoutChecksums() throws IOException {
+        log.close(true);
+        disk.deleteIfExists(LogFiles.transactionChecksums(DIRECTORY, 0));
+        log = open(36);
+        assertThat(disk.exists(LogFiles.transactionChecksums(DIRECTORY, 0))).isFalse();
+        assertThat(scrub(0)).isNull();
+        Path index = LogFiles.transactionIndex(DIRECTORY, 0);
+        for (int bit = 0; bit < 8 * disk.readAll(index).length; bit++) {
+            disk.flipBit(index, bit / 8, bit % 8);
+            assertThat(scrub(0)).as("bit %d", bit).isNotNull();
+            disk.flipBit(index, bit / 8, bit % 8);
+        }
+    }
 }
