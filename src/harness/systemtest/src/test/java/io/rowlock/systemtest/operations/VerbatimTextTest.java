@@ -28,9 +28,6 @@ import org.junit.jupiter.api.Test;
 @SafetyTier
 class VerbatimTextTest {
 
-    /** Any option keeps a node off the image's Java, whose default charset does not depend on the locale. */
-    private static final String ON_THE_BUILDS_JAVA = "-Xmx256m";
-
     private static final String PASSWORD = "wq7$$L\u00fc2";
 
     /** The shell writes the bytes, because this JVM's locale may lack the characters. */
@@ -40,7 +37,7 @@ class VerbatimTextTest {
     void inTheLocaleC() throws SQLException {
         assumeTrue(Target.current() == Target.ROWLOCK);
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("verbatim-postgres"));
-                RowlockProcess node = TestServers.node("verbatim", settings(postgres), ON_THE_BUILDS_JAVA);
+                RowlockProcess node = nodeOnTheBuildsJava(postgres);
                 RunningCommand running =
                         RunningCommand.start(shell("ROWLOCK_SECURITY_ADMIN_PASSWORD=" + SHELL_PASSWORD, "", node))) {
             awaitLine(running, "serves Kafka clients");
@@ -104,5 +101,12 @@ class VerbatimTextTest {
         Wait.await(text)
                 .untilAsserted(() ->
                         assertThat(running.outLines()).as(running::toString).anyMatch(line -> line.contains(text)));
+    }
+
+    /** The default charset of the image's Java does not depend on the locale. */
+    private static RowlockProcess nodeOnTheBuildsJava(PostgresServer postgres) throws SQLException {
+        RowlockProcess node = TestServers.node("verbatim", settings(postgres));
+        node.useBuildsJava();
+        return node;
     }
 }
