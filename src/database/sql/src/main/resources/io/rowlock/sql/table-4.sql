@@ -5,6 +5,7 @@ CREATE TABLE IF NOT EXISTS rowlock.table_file (
     sink_id bigint REFERENCES rowlock.sink ON DELETE CASCADE,
     relation oid,
     file_node oid NOT NULL,
+    table_space oid NOT NULL,
     PRIMARY KEY (sink_id, relation)
 );
 
@@ -22,9 +23,11 @@ BEGIN
         -- pg_partition_tree would lock every partition.
         WITH RECURSIVE tree (relation) AS (
             SELECT s.target_table::oid UNION ALL SELECT inhrelid FROM pg_inherits JOIN tree ON inhparent = relation)
-        SELECT relation, known.file_node, c.relfilenode, pg_relation_size(c.oid) > 0 AS has_pages,
-            -- A rewrite also gives an empty file if tombstones have deleted all rows. But VACUUM FULL counts the rows, and ALTER TABLE changes a column.
-            c.reltuples < 0 AND NOT EXISTS (SELECT FROM pg_attribute AS a WHERE a.attrelid = c.oid AND a.xmin = c.xmin) AS is_reset
+        SELECT relation, known.file_node, c.relfilenode, c.reltablespace, pg_relation_size(c.oid) > 0 AS has_pages,
+            -- A rewrite also gives an empty file if tombstones have deleted all rows. But VACUUM FULL counts the rows, and ALTER TABLE changes a column
+            -- or the tablespace.
+            c.reltuples < 0 AND c.reltablespace = known.table_space
+                AND NOT EXISTS (SELECT FROM pg_attribute AS a WHERE a.attrelid = c.oid AND a.xmin = c.xmin) AS is_reset
         FROM tree JOIN pg_class AS c ON c.oid = relation AND c.relkind = 'r'
         FULL JOIN (SELECT * FROM rowlock.table_file WHERE sink_id = s.id) AS known USING (relation)
         WHERE known.file_node IS DISTINCT FROM c.relfilenode
@@ -36,7 +39,8 @@ BEGIN
         IF FOUND AND changed.is_reset AND (after_write OR NOT changed.has_pages) THEN
             emptied := emptied || changed.relation::regclass;
         END IF;
-        INSERT INTO rowlock.table_file SELECT s.id, changed.relation, changed.relfilenode WHERE changed.has_pages ON CONFLICT DO NOTHING;
+        INSERT INTO rowlock.table_file SELECT s.id, changed.relation, changed.relfilenode, changed.reltablespace
+        WHERE changed.has_pages ON CONFLICT DO NOTHING;
     END LOOP;
     IF emptied IS NOT NULL THEN
         INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
