@@ -101,6 +101,8 @@ final class RecoveryRules {
         });
         if (!recovered.isEmpty()) {
             tx.add(new PartitionsRecovered(recovered));
+            RecoveryLosses.onElected(
+                    tx, recovered.stream().flatMap(id -> reports.getOrDefault(id, List.of()).stream()));
         }
         return recovered.size();
     }

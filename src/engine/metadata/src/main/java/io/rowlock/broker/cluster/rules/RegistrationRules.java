@@ -70,9 +70,15 @@ final class RegistrationRules {
         }
         RegistrationRules rules = new RegistrationRules(tx, node, nodes);
         if (replaced == null) {
-            tx.update(tx.read().partitionsOn(Set.of(id)), rules::withSameDirectory);
+            Map<PartitionId, StoredPartition> rows = tx.read().partitionsOn(Set.of(id));
+            tx.update(rows, rules::withSameDirectory);
+            RecoveryLosses.onIncompleteLogs(
+                    tx,
+                    id,
+                    rows.keySet().stream().filter(rules::mayBeIncomplete).toList());
         } else {
             rules.replaceDirectory(replaced);
+            RecoveryLosses.onDirectoryReplaced(tx, id);
         }
         if (isNewCluster(tx, nodes) && node.features().supported().isEnabled(Feature.BALANCER)) {
             BalancerState.turnOnByDefault(tx.entries());
@@ -130,6 +136,10 @@ final class RegistrationRules {
         }
         tx.add(new MetadataChange.NodeUnregistered(id));
         return UnregisterResult.UNREGISTERED;
+    }
+
+    private boolean mayBeIncomplete(PartitionId partition) {
+        return missing.contains(partition) || node.directory().mayLackRecordsOf(partition.topicId());
     }
 
     private StoredPartition withSameDirectory(PartitionId partition, StoredPartition row) {
