@@ -245,6 +245,9 @@ final class SimulatedLog {
         openDirectory();
         try {
             log = openLog();
+            assertThat(log().view().logEndOffset())
+                    .as("the end after a flipped bit")
+                    .isGreaterThanOrEqualTo(durable);
             stats.count(
                     log().view().logEndOffset() == model.end ? "flipped bits found by a read" : "flipped bits cut off");
             if (log().view().logEndOffset() == model.end) {

@@ -40,6 +40,7 @@ final class JournalSimulation {
         final int index;
         final List<byte[]> batches = new ArrayList<>();
         long confirmed;
+        long deletedBefore;
         int epoch;
 
         /** Null while the replica is offline. */
@@ -273,6 +274,7 @@ final class JournalSimulation {
 
     private void deleteOldSegments(Replica replica, PartitionLog log) throws IOException {
         long offset = log.durability().durableEndOffset();
+        replica.deletedBefore = Math.max(replica.deletedBefore, offset);
         node().directory
                 .registry()
                 .raiseLogStarts(List.of(
@@ -292,6 +294,7 @@ final class JournalSimulation {
         try {
             node().directory.delete(JournaledNode.partition(replica.index));
             replica.batches.clear();
+            replica.deletedBefore = 0;
             replica.log = node().open(replica.index);
             count("deletions", 1);
         } catch (IOException e) {
@@ -300,8 +303,7 @@ final class JournalSimulation {
     }
 
     private void crashNowOrSoon() throws IOException {
-        // A process that dies between a failed sync and its marker may lose records, with or without a journal.
-        if (failingDisk || random.chance(300)) {
+        if (random.chance(300)) {
             crash();
         } else {
             disk.crashAtOperation(1 + random.nextInt(40));
@@ -344,7 +346,7 @@ final class JournalSimulation {
     private void start() throws IOException {
         while (true) {
             try {
-                if (!failingDisk && random.chance(200)) {
+                if (random.chance(200)) {
                     disk.crashAtOperation(1 + random.nextInt(80));
                 }
                 // The journal's directory may change at any start.
@@ -370,6 +372,13 @@ final class JournalSimulation {
         LogView view = log.view();
         assertThat(view.logEndOffset()).as("end of log %d", replica.index).isBetween(replica.confirmed, (long)
                 replica.batches.size());
+        if (replica.confirmed > replica.deletedBefore) {
+            assertThat(Math.max(view.logStartOffset(), view.segmentBaseOffset(0)))
+                    .as("start of log %d", replica.index)
+                    .isLessThanOrEqualTo(replica.deletedBefore);
+        }
+        // Without a confirmed record, the first segments may be lost while later ones survive.
+        replica.deletedBefore = Math.max(replica.deletedBefore, view.logStartOffset());
         ByteArrayOutputStream found = new ByteArrayOutputStream();
         for (int i = 0; i < view.segmentCount(); i++) {
             found.writeBytes(disk.readAll(LogFiles.log(log.directory(), view.segmentBaseOffset(i))));
