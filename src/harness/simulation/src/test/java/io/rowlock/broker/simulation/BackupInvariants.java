@@ -169,10 +169,12 @@ public final class BackupInvariants implements Invariant {
     private void checkEvictions(Manifest manifest, long[] evicted) {
         for (int index = 0; index < committed.length; index++) {
             PartitionIndex listed = manifest.listing(id(index)).index();
-            if (!cluster.wasGivenUp(index)
-                    && (listed.start() > 0
-                            || listed.recordsEnd() < evicted[index]
-                            || (evicted[index] > 0 && !tiered))) {
+            // A manifest's losses are stored when it is published.
+            if (((listed.start() > 0 || listed.recordsEnd() < evicted[index])
+                            && !(published.containsKey(manifest.id())
+                                    ? cluster.losses.excusesGapInBucket(index)
+                                    : cluster.wasGivenUp(index)))
+                    || (evicted[index] > 0 && !tiered)) {
                 throw violation("partition " + index + " is evicted up to " + evicted[index] + ", but manifest "
                         + manifest.id() + " has " + listed);
             }
@@ -205,7 +207,7 @@ public final class BackupInvariants implements Invariant {
                     || (adjacent
                             ? epochsBefore.getOrDefault(id, before.partitionLeaderEpoch())
                                     == before.partitionLeaderEpoch()
-                            : cluster.wasGivenUp(index) && before.nextOffset() < batch.baseOffset());
+                            : before.nextOffset() < batch.baseOffset() && cluster.losses.excusesGapInBucket(index));
             if (!same || !follows || listed.epochs().epochOf(batch.lastOffset()) != batch.partitionLeaderEpoch()) {
                 throw violation("the backup of partition " + index + " is not one history: " + batch + " follows "
                         + before + " in " + listed);

@@ -54,11 +54,17 @@ public final class BackupSimulation extends SeededSimulation {
         SimCluster cluster = simulation.cluster();
         BackupInvariants invariants = new BackupInvariants(cluster, bucket, tiered);
         simulation.run(tiered ? TIERED : Map.of(), invariants);
-        if (cluster.topicInfo().partitions().stream().noneMatch(cluster::waitsForOperator)) {
-            await(cluster, invariants, "orphans are collected", () -> hasNoOrphans(invariants));
-            loseAllDisks(cluster, invariants);
-        }
+        electLeaders(cluster, invariants);
+        await(cluster, invariants, "orphans are collected", () -> hasNoOrphans(invariants));
+        loseAllDisks(cluster, invariants);
         return world.events;
+    }
+
+    private static void electLeaders(SimCluster cluster, BackupInvariants invariants) {
+        await(cluster, invariants, "all partitions have leaders", () -> {
+            cluster.electUncleanly();
+            return cluster.topicInfo().partitions().stream().allMatch(info -> leader(cluster, info) != null);
+        });
     }
 
     private static boolean hasNoOrphans(BackupInvariants invariants) {
@@ -74,10 +80,7 @@ public final class BackupSimulation extends SeededSimulation {
         List<List<Long>> before = stableRecords(cluster);
         cluster.nodes.forEach(node -> cluster.replaceDisk(node::replaceDisk));
         cluster.nodes.forEach(SimNode::start);
-        await(cluster, invariants, "all partitions have leaders", () -> {
-            cluster.electUncleanly();
-            return cluster.topicInfo().partitions().stream().allMatch(info -> leader(cluster, info) != null);
-        });
+        electLeaders(cluster, invariants);
         List<List<Long>> after = stableRecords(cluster);
         for (int index = 0; index < before.size(); index++) {
             if (Collections.indexOfSubList(after.get(index), before.get(index)) != 0) {
@@ -114,6 +117,7 @@ public final class BackupSimulation extends SeededSimulation {
             }
             cluster.world.scheduler.advance(Duration.ofMillis(200));
             cluster.world.requireNoFailure();
+            cluster.recordIsr();
             invariants.check(cluster.topicInfo());
         }
     }

@@ -2,8 +2,10 @@ package io.rowlock.broker.simulation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -13,29 +15,37 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientHistory {
 
-    /** A record whose append was acknowledged to a client. */
+    /** A record whose append was acknowledged to a client, or which a client has read around an unclean election. */
     private record Acknowledged(String value, long offset) {}
 
     private final SimCluster cluster;
     private final SimWorld world;
     private final List<TreeMap<Long, String>> read = new ArrayList<>();
-    private final List<List<Acknowledged>> acknowledged = new ArrayList<>();
+    private final List<Set<Acknowledged>> acknowledged = new ArrayList<>();
+    private final Map<String, Long> createdMillis = new HashMap<>();
 
     public ClientHistory(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world;
         for (int i = 0; i < cluster.topic.partitions(); i++) {
             read.add(new TreeMap<>());
-            acknowledged.add(new ArrayList<>());
+            acknowledged.add(new LinkedHashSet<>());
         }
+    }
+
+    void created(String value) {
+        createdMillis.put(value, world.nowMillis());
+    }
+
+    /** 0 for a value that no {@link SimProducer} has written. */
+    public long createdMillis(String value) {
+        return createdMillis.getOrDefault(value, 0L);
     }
 
     /** Records an {@code acks=all} acknowledgement. {@code offset} is -1 if the response had none. */
     void acknowledgedByAll(int partition, String value, long offset) {
         world.events.count("records acknowledged by all");
-        if (!cluster.isGivenUp(partition)) {
-            acknowledged.get(partition).add(new Acknowledged(value, offset));
-        }
+        acknowledged.get(partition).add(new Acknowledged(value, offset));
     }
 
     void acknowledgedByLeader() {
@@ -52,6 +62,7 @@ public final class ClientHistory {
                             + highWatermark);
         }
         if (cluster.isGivenUp(partition)) {
+            acknowledged.get(partition).add(new Acknowledged(value, offset));
             return;
         }
         String before = read.get(partition).putIfAbsent(offset, value);
@@ -65,7 +76,8 @@ public final class ClientHistory {
 
     /** See {@link Invariant#reset}. */
     void reset(int partition) {
-        acknowledged.get(partition).clear();
+        read.get(partition)
+                .forEach((offset, value) -> acknowledged.get(partition).add(new Acknowledged(value, offset)));
         read.get(partition).clear();
     }
 
@@ -73,6 +85,13 @@ public final class ClientHistory {
     long readUntil(int partition) {
         TreeMap<Long, String> records = read.get(partition);
         return records.isEmpty() ? 0 : records.lastKey() + 1;
+    }
+
+    /** Checks a gap in a fetch response. */
+    void skipped(int partition, long from, long until) {
+        if (!cluster.losses.excusesGapInBucket(partition)) {
+            throw new Violation(1, "a fetch of partition " + partition + " skips from offset " + from + " to " + until);
+        }
     }
 
     /** Checks an OFFSET_OUT_OF_RANGE error, which must not occur at an offset that was read before. */
@@ -102,7 +121,8 @@ public final class ClientHistory {
         });
         for (Acknowledged each : acknowledged.get(partition)) {
             Long found = offsets.get(each.value());
-            if (found == null || (each.offset() >= 0 && found != each.offset())) {
+            if ((found == null || (each.offset() >= 0 && found != each.offset()))
+                    && !cluster.losses.excuses(partition, createdMillis(each.value()), each.offset(), each.value())) {
                 throw new Violation(
                         1,
                         "'" + each.value() + "' was acknowledged by all at " + each.offset() + " of partition "

@@ -69,6 +69,8 @@ public final class ErasureSimulation extends SeededSimulation {
 
         private final Map<String, Deletion> deleted = new HashMap<>();
         private Map<String, DeletionState> states = Map.of();
+        private final Map<String, Long> sentMillis = new HashMap<>();
+        private long trimmedBefore;
         private int written;
 
         Run(long seed) {
@@ -99,16 +101,21 @@ public final class ErasureSimulation extends SeededSimulation {
             }
             faults.end();
             awaitFinal(policy.contains("compact") ? 3 : 2);
+            live.entrySet().removeIf(each -> mayBeGone(each.getKey(), each.getValue()));
+            assertThat(values(keys(local()).toString())).as("in the log").containsAll(live.values());
+            assertThat(values(keys(backup()).toString())).as("in the backup").containsAll(live.values());
             if (!cluster.wasGivenUp(0)) {
-                assertThat(values(keys(local()).toString())).as("in the log").containsAll(live.values());
-                assertThat(values(keys(backup()).toString()))
-                        .as("in the backup")
-                        .containsAll(live.values());
                 deleted.values()
                         .forEach(each -> world.events.count(
                                 each.scope().equals(DeletionState.TRIMS) ? "final trims" : "final tombstones"));
             }
             return world.events;
+        }
+
+        /** After an unclean election, a trim at an offset of the former history may also delete new records. */
+        private boolean mayBeGone(long offset, String value) {
+            return cluster.losses.excuses(0, Objects.requireNonNull(sentMillis.get(value)), offset, value)
+                    || (cluster.wasGivenUp(0) && offset < trimmedBefore);
         }
 
         private void awaitFinal(int scopes) throws IOException {
@@ -139,6 +146,7 @@ public final class ErasureSimulation extends SeededSimulation {
             RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE);
             values.forEach(
                     value -> batch.add(world.clock.wallMillis(), keyOf(value), value.getBytes(StandardCharsets.UTF_8)));
+            values.forEach(value -> sentMillis.put(value, world.nowMillis()));
             append(batch, offset -> values.forEach(value -> live.put(offset + values.indexOf(value), value)));
         }
 
@@ -162,6 +170,7 @@ public final class ErasureSimulation extends SeededSimulation {
             long before = Math.min(anyLiveOffset(), anyLiveOffset()) + 1;
             List<String> values = List.copyOf(live.headMap(before).values());
             live.headMap(before).clear();
+            trimmedBefore = Math.max(trimmedBefore, before);
             client.ask(
                     leaderId(),
                     ApiKey.DELETE_RECORDS,

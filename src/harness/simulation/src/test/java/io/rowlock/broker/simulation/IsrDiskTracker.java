@@ -23,6 +23,9 @@ final class IsrDiskTracker {
     /** The partitions whose ISR has been empty since the store was restored. */
     private final Set<Integer> forgotten = new HashSet<>();
 
+    /** By partition, the last ISR and ELR members with their {@link SimNode#registeredLossyStarts} at that time. */
+    private final Map<Integer, Map<Integer, Integer>> starts = new HashMap<>();
+
     IsrDiskTracker(List<SimNode> nodes, int partitions) {
         this.nodes = nodes;
         for (int i = 0; i < partitions; i++) {
@@ -45,10 +48,18 @@ final class IsrDiskTracker {
                             id, before.getOrDefault(id, nodes.get(id - 1).disk())));
             disks.set(partition, now);
             forgotten.remove(partition);
+            Map<Integer, Integer> members = new HashMap<>();
+            for (SimNode node : nodes) {
+                if (now.containsKey(node.id) || each.elr().replicas().contains(node.id)) {
+                    members.put(node.id, node.registeredLossyStarts());
+                }
+            }
+            starts.put(partition, members);
         }
     }
 
     void onStoreRestored() {
+        starts.clear();
         for (int partition = 0; partition < disks.size(); partition++) {
             ended.add(partition);
             forgotten.add(partition);
@@ -62,5 +73,13 @@ final class IsrDiskTracker {
                         .noneMatch(each -> nodes.get(each.getKey() - 1).disk() == each.getValue()))
                 .sorted()
                 .toList();
+    }
+
+    /** Whether a fault explains an empty ISR. In a restored store, any node may have been the last member. */
+    boolean lastIsrMayLackRecords(int partition) {
+        Map<Integer, Integer> members = starts.get(partition);
+        return nodes.stream()
+                .anyMatch(node ->
+                        node.lossyStarts() > (members == null ? 0 : members.getOrDefault(node.id, Integer.MAX_VALUE)));
     }
 }

@@ -1,11 +1,14 @@
 package io.rowlock.broker.simulation;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -44,8 +47,8 @@ public final class Records {
         }
         try (RecordReader reader = RecordReader.open(batch, PLAIN_BYTES_MAX)) {
             while (reader.next()) {
-                action.accept(
-                        reader.offset(), Objects.requireNonNull(reader.value()).toString(StandardCharsets.UTF_8));
+                ByteBuf value = reader.value();
+                action.accept(reader.offset(), value == null ? "null" : value.toString(StandardCharsets.UTF_8));
             }
         } catch (InvalidRecordsException e) {
             throw new AssertionError(e);
@@ -54,5 +57,15 @@ public final class Records {
 
     public static boolean isCommit(RecordBatch marker) {
         return Objects.requireNonNull(EndTransactionMarker.of(marker)).commit();
+    }
+
+    public static List<RecordBatch> batches(LogSnapshot log) {
+        List<RecordBatch> all = new ArrayList<>();
+        for (long from = log.startOffset();
+                from < log.endOffset();
+                from = all.get(all.size() - 1).nextOffset()) {
+            forEachBatch(ReplicaInvariants.read(log, from, log.endOffset()), all::add);
+        }
+        return all;
     }
 }

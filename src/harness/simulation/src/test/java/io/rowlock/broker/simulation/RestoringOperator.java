@@ -1,15 +1,19 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.backup.format.Bucket;
+import io.rowlock.broker.backup.format.DeletionKey;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicRestore;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.log.file.Base64Uuid;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
@@ -24,6 +28,8 @@ import io.rowlock.protocol.message.RestoreTopicResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -36,12 +42,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of a {@link TopicRestoreSimulation}, and its checks. A restored topic must have each acknowledged record, or say that it may not. */
 final class RestoringOperator {
     private static final String TOPIC = "orders";
+    private static final Pattern UNSAVED = Pattern.compile("partition 0 from offset (\\d+)");
 
     private final SimCluster cluster;
     private final SimWorld world;
@@ -58,10 +67,12 @@ final class RestoringOperator {
 
     private final Set<UUID> claimedComplete = new HashSet<>();
 
-    /** A store that loses a deletion brings the topic back without its logs. */
+    /** A store that loses a deletion brings the topic back without its logs. Only its later records are required. */
     private final Set<UUID> deleted = new HashSet<>();
 
     private final Set<UUID> revived = new HashSet<>();
+    private final Set<UUID> jobs = new HashSet<>();
+    private final Set<Loss> losses = new HashSet<>();
     private @Nullable UUID current;
     private int sequence;
     private boolean waiting;
@@ -84,6 +95,8 @@ final class RestoringOperator {
                 && !world.store.rollCall().blocksChanges()) {
             deleted.add(current);
         }
+        TopicRestore.in(image).stream().filter(job -> jobs.add(job.topicId())).forEach(job -> readClaim(image, job));
+        losses.addAll(Loss.in(image));
         current = topic == null ? null : topic.id();
         if (topic != null) {
             observe(topic);
@@ -109,8 +122,24 @@ final class RestoringOperator {
         }
     }
 
+    /** The response may be lost, so this reads from the bucket whether it had a warning. */
+    private void readClaim(MetadataImage image, TopicRestore job) {
+        Bucket objects = bucket.of(image.clusterId());
+        try {
+            for (DeletionKey key : objects.deletions()) {
+                if (key.toString().equals(job.source())
+                        && objects.readDeleted(key).complete()) {
+                    claimedComplete.add(job.topicId());
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private void observe(TopicInfo topic) {
-        if (deleted.contains(topic.id())) {
+        if (deleted.remove(topic.id())) {
+            acknowledged.remove(topic.id());
             revived.add(topic.id());
         }
         RestoredTopic origin = RestoredTopic.of(topic.configs());
@@ -147,6 +176,7 @@ final class RestoringOperator {
                 .setTopicData(List.of(new TopicProduceData()
                         .setTopicId(topic.id())
                         .setPartitionData(List.of(new PartitionProduceData().setRecords(records)))));
+        Map<Long, String> ofTopic = acknowledged.computeIfAbsent(topic.id(), id -> new TreeMap<>());
         producer.ask(Math.max(1, topic.partitions().get(0).leader()), ApiKey.PRODUCE, 13, request, response -> {
             var result = response == null
                     ? null
@@ -156,7 +186,7 @@ final class RestoringOperator {
                             .partitionResponses()
                             .get(0);
             if (result != null && result.errorCode() == 0) {
-                acknowledged.computeIfAbsent(topic.id(), id -> new TreeMap<>()).put(result.baseOffset(), key + "=null");
+                ofTopic.put(result.baseOffset(), key + "=null");
             }
         });
     }
@@ -217,14 +247,17 @@ final class RestoringOperator {
     void checkFinalState() {
         origins.keySet().forEach(this::expected);
         TopicInfo topic = Objects.requireNonNull(cluster.image().topic(TOPIC));
-        if (mayHaveLostItsLogs(topic)) {
+        if (leaders(topic).isEmpty()) {
             return;
         }
         Map<Long, String> found = new HashMap<>();
         cluster.batches(new PartitionId(topic.id(), 0), leaders(topic).get(0).leaderLog())
                 .forEach(batch -> found.put(
                         batch.baseOffset(), BackupScenarios.keys(List.of(batch)).get(0)));
-        expected(topic.id()).forEach((offset, record) -> {
+        Map<Long, String> required = revived.contains(topic.id())
+                ? acknowledged.getOrDefault(topic.id(), new TreeMap<>())
+                : expected(topic.id());
+        required.forEach((offset, record) -> {
             if (!record.equals(found.get(offset))) {
                 throw BackupInvariants.violation(
                         "offset " + offset + " has " + found.get(offset) + " instead of " + record + " in " + topic);
@@ -245,10 +278,21 @@ final class RestoringOperator {
             if (claimedComplete.contains(id) && !lost.isEmpty()) {
                 throw BackupInvariants.violation("the complete restore " + origin + " lacks " + lost);
             }
+            if (!lost.isEmpty() && losses.stream().noneMatch(loss -> covers(loss, origin))) {
+                throw new ClientHistory.Violation(
+                        17, "the restore " + origin + " lacks " + lost + ", but the losses are " + losses);
+            }
             lost.clear();
         }
         records.putAll(acknowledged.getOrDefault(id, new TreeMap<>()));
         return records;
+    }
+
+    private static boolean covers(Loss loss, RestoredTopic origin) {
+        Matcher unsaved = UNSAVED.matcher(loss.message());
+        return unsaved.find()
+                ? Long.parseLong(unsaved.group(1)) <= origin.end(0)
+                : loss.message().contains(Base64Uuid.encode(origin.formerId()));
     }
 
     @Override

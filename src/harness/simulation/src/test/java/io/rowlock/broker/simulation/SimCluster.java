@@ -39,8 +39,9 @@ public final class SimCluster {
     /** In the order of their ids, which begin at 1. */
     public final List<SimNode> nodes;
 
+    public final PermittedLosses losses = new PermittedLosses(this);
+
     private final Set<Integer> givenUp = new TreeSet<>();
-    private final Set<Integer> everGivenUp = new TreeSet<>();
 
     /** For each partition, the epoch of the unclean election that last dropped records. Absent if that is unknown. */
     private final Map<Integer, Integer> uncleanEpochs = new HashMap<>();
@@ -105,11 +106,7 @@ public final class SimCluster {
 
     List<RecordBatch> batches(PartitionId id, LogSnapshot log) {
         List<RecordBatch> batches = new ArrayList<>(evicted(id, log.startOffset()));
-        for (long from = log.startOffset();
-                from < log.endOffset();
-                from = batches.get(batches.size() - 1).nextOffset()) {
-            Records.forEachBatch(ReplicaInvariants.read(log, from, log.endOffset()), batches::add);
-        }
+        batches.addAll(Records.batches(log));
         return batches;
     }
 
@@ -193,12 +190,13 @@ public final class SimCluster {
         TopicInfo now = topicInfo();
         if (!isStoreRolledBack()) {
             inSyncDisks.update(now);
+            losses.update(now);
         }
     }
 
     private void giveUpLost() {
         for (int partition : inSyncDisks.lost()) {
-            everGivenUp.add(partition);
+            losses.onIsrForgotten(partition);
             uncleanEpochs.remove(partition);
             if (givenUp.add(partition)) {
                 world.events.count("partitions lost with all disks in sync and the store");
@@ -235,7 +233,7 @@ public final class SimCluster {
                 .forEach((id, outcome) -> {
                     if (outcome == ElectionOutcome.ELECTED) {
                         givenUp.add(id.index());
-                        everGivenUp.add(id.index());
+                        losses.onUncleanElection(topicInfo().partitions().get(id.index()));
                         uncleanEpochs.put(
                                 id.index(),
                                 topicInfo().partitions().get(id.index()).leaderEpoch());
@@ -255,10 +253,10 @@ public final class SimCluster {
     }
 
     /**
-     * Whether an unclean election ever dropped records of the partition. A producer may notice only at its next append.
+     * Whether an unclean election ever dropped records of the partition. Only {@link #losses} can excuse a missing record.
      */
     public boolean wasGivenUp(int partition) {
-        return everGivenUp.contains(partition);
+        return losses.anySince(partition, 0);
     }
 
     public boolean isAnyGivenUp() {
@@ -285,8 +283,11 @@ public final class SimCluster {
      * leader.
      */
     public boolean waitsForOperator(PartitionInfo info) {
-        boolean mayBeLost = world.everUnsynced() || nodes.stream().anyMatch(SimNode::hasLostDisk);
-        return mayBeLost && info.leader() < 0 && info.inSyncReplicas().isEmpty();
+        return info.leader() < 0
+                && info.inSyncReplicas().isEmpty()
+                && (topicInfo().partitions().contains(info)
+                        ? inSyncDisks.lastIsrMayLackRecords(info.index())
+                        : info.replicas().stream().anyMatch(id -> node(id).lossyStarts() > 0));
     }
 
     /** The full state, for diagnosing a failure. */

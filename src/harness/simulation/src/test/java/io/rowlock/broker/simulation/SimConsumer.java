@@ -86,7 +86,7 @@ final class SimConsumer {
                 : response.responses().get(0).partitions().get(0);
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         if (error == ErrorCode.NONE) {
-            take(data);
+            take(data, fetchOffset);
             client.later(100, this::fetch);
         } else {
             world.events.count("fetch: " + error);
@@ -100,10 +100,14 @@ final class SimConsumer {
         ReceivedRecords.release(answer);
     }
 
-    private void take(PartitionData data) {
+    private void take(PartitionData data, long fetchOffset) {
         if (data.records() instanceof BufferRecords records) {
             ByteBuf bytes = records.buffer();
             Records.forEach(bytes, (offset, value) -> {
+                long expected = Math.max(position, fetchOffset);
+                if (offset > expected) {
+                    history.skipped(partition, expected, offset);
+                }
                 // A batch begins before the position if the fetch started inside it.
                 if (offset >= position) {
                     history.read(partition, offset, value, data.highWatermark());

@@ -33,6 +33,9 @@ public final class SimNode {
     private boolean hasPower = true;
     private boolean absent;
     private int runs;
+    private int lossyStarts;
+    private int registeredLossyStarts;
+    private @Nullable SimDisk registeredDisk;
 
     SimNode(SimWorld world, int id) {
         this.world = world;
@@ -72,6 +75,9 @@ public final class SimNode {
         if (!hasPower) {
             hasPower = true;
             world.network.powerOn(machine());
+        }
+        if ((runs > 0 && world.everUnsynced()) || (lostDisk && disk != registeredDisk)) {
+            lossyStarts++;
         }
         runs++;
         world.trace(() -> machine() + " starts");
@@ -197,9 +203,18 @@ public final class SimNode {
         world.events.count("disks put back to an older copy");
     }
 
-    /** Whether a disk of it was ever replaced. */
-    boolean hasLostDisk() {
-        return lostDisk;
+    /** The number of starts on another disk, or after unsynced acknowledgements. */
+    int lossyStarts() {
+        return lossyStarts;
+    }
+
+    /** The {@link #lossyStarts} that the store is known to have handled in a registration. */
+    int registeredLossyStarts() {
+        if (run != null && run.isRegistered()) {
+            registeredDisk = disk;
+            registeredLossyStarts = lossyStarts;
+        }
+        return registeredLossyStarts;
     }
 
     public SimDisk disk() {

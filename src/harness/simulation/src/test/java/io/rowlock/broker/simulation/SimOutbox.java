@@ -80,6 +80,9 @@ public final class SimOutbox {
     /** The partition of each row that has been in a batch. */
     public final Map<Long, Integer> sentTo = new HashMap<>();
 
+    /** When each row was first stored in a batch. */
+    public final Map<Long, Long> firstSentMillis = new HashMap<>();
+
     public SimOutbox(SimWorld world, String name) {
         this.world = world;
         this.name = name;
@@ -338,6 +341,7 @@ public final class SimOutbox {
             if (batches.put(batch.partition(), batch) != null) {
                 throw new ClientHistory.Violation(11, "a second batch was stored for " + batch.partition());
             }
+            batch.rows().forEach(row -> firstSentMillis.putIfAbsent(row.id(), world.nowMillis()));
             batch.rows().forEach(row -> sentTo.put(row.id(), batch.partition().index()));
         }
         return true;

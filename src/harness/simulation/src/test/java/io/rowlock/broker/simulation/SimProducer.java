@@ -41,6 +41,7 @@ public final class SimProducer {
     private long producerId;
     private int nextSequence;
     private int nextNumber;
+    private long lastBatchMillis;
     private int underWay;
     private boolean failed;
     private boolean filling = true;
@@ -48,9 +49,13 @@ public final class SimProducer {
     private static final class Batch {
         private final int sequence;
         private final List<String> values;
+        /** When the batch before this one was created. */
+        private final long previousMillis;
+
         private boolean sent;
 
-        Batch(int sequence, List<String> values) {
+        Batch(int sequence, List<String> values, long previousMillis) {
+            this.previousMillis = previousMillis;
             this.sequence = sequence;
             this.values = values;
         }
@@ -108,7 +113,9 @@ public final class SimProducer {
             for (int i = 1 + client.random.nextInt(RECORDS_MAX); i > 0; i--) {
                 values.add(name + "-" + partition + "-" + nextNumber++);
             }
-            open.add(new Batch(nextSequence, values));
+            values.forEach(history::created);
+            open.add(new Batch(nextSequence, values, lastBatchMillis));
+            lastBatchMillis = world.nowMillis();
             nextSequence += values.size();
             pump();
         }
@@ -225,7 +232,7 @@ public final class SimProducer {
 
     /** The leader lacks batches that were acknowledged before the first open one. */
     private void lost(Batch batch, ErrorCode error) {
-        if (acksAll && !cluster.wasGivenUp(partition)) {
+        if (acksAll && !cluster.losses.anySince(partition, batch.previousMillis)) {
             throw new ClientHistory.Violation(
                     1,
                     name + " is told " + error + " at sequence " + batch.sequence + " of partition " + partition

@@ -35,6 +35,7 @@ final class SimTransactionalProducer {
     private final SimCoordinatorClient group;
     private final int[] sequences;
     private SimProducerEpoch producer;
+    private long epochMillis;
     private boolean needsNewEpoch = true;
 
     /** The partitions whose writes are running, and the first error of the others. */
@@ -103,6 +104,7 @@ final class SimTransactionalProducer {
         }
         producer = producer.with(producerId, epoch);
         needsNewEpoch = false;
+        epochMillis = world.nowMillis();
         Arrays.fill(sequences, 0);
     }
 
@@ -241,7 +243,8 @@ final class SimTransactionalProducer {
             // Its InitProducerId creates the id again. If the response is lost, the retry looks like a zombie's.
             world.events.count("requests of retired producers rejected");
         } else if (error != ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER
-                || IntStream.range(0, sequences.length).noneMatch(cluster::wasGivenUp)) {
+                || IntStream.range(0, sequences.length)
+                        .noneMatch(partition -> cluster.losses.anySince(partition, epochMillis))) {
             throw new AssertionError(request + " of " + producer + " fails with " + error + " without a cause");
         }
     }

@@ -33,7 +33,7 @@ public final class SimWorld {
     public final InMemoryCoordinatorStore groupStore;
     final RepeatedCalls repeatedCalls = new RepeatedCalls();
     public final StoreConditions conditions = new StoreConditions();
-    public final StoreRestores restores = new StoreRestores();
+    public final StoreRestores restores = new StoreRestores(this::nowMillis);
     public final EventCounts events = new EventCounts();
 
     /** The databases whose outboxes every node relays. */

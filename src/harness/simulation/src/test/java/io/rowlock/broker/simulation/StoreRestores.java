@@ -2,7 +2,10 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.coordinator.store.transaction.RestoredTransaction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
 
 /** Records the restores of the store in one simulation, so that checks accept only the documented losses. */
 public final class StoreRestores {
@@ -10,8 +13,15 @@ public final class StoreRestores {
     private record Restore(long backupMillis, long restoreMillis) {}
 
     private final List<Restore> restores = new ArrayList<>();
-    private final List<RestoredTransaction> listed = new ArrayList<>();
+    /** The rows with the time of their first listing. */
+    private final Map<RestoredTransaction, Long> listed = new HashMap<>();
+
+    private final LongSupplier nowMillis;
     private long highestFloor;
+
+    StoreRestores(LongSupplier nowMillis) {
+        this.nowMillis = nowMillis;
+    }
 
     /** A restore lowers the store's floor until a node starts the next timeline. The producers below it stay retired. */
     long retiredBelow(long currentFloor) {
@@ -31,23 +41,24 @@ public final class StoreRestores {
 
     /** Records rows of {@code v_restored_transactions}. */
     public void list(List<RestoredTransaction> rows) {
-        listed.addAll(rows);
+        rows.forEach(row -> listed.putIfAbsent(row, nowMillis.getAsLong()));
     }
 
     /** Whether a leader has listed the transaction that begins at this offset as waiting for other partitions. */
     boolean isListedAsWaiting(int partition, long firstOffset) {
-        return listed.stream()
+        return listed.keySet().stream()
                 .anyMatch(row -> row.outcome() == RestoredTransaction.Outcome.WAITING
                         && row.partition().index() == partition
                         && row.firstOffset() == firstOffset);
     }
 
     /** Whether a leader has listed the producer's transaction that holds the offset as aborted. */
-    boolean isListedAsAborted(long producerId, int partition, long offset) {
-        return listed.stream()
+    boolean isListedAsAborted(long producerId, int partition, long offset, long beganMillis) {
+        return listed.keySet().stream()
                 .anyMatch(row -> row.outcome() == RestoredTransaction.Outcome.ABORTED
                         && row.producerId() == producerId
                         && row.partition().index() == partition
-                        && row.firstOffset() <= offset);
+                        && row.firstOffset() <= offset
+                        && beganMillis <= listed.getOrDefault(row, -1L));
     }
 }

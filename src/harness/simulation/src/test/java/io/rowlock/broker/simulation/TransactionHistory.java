@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Compares the outcome of each transaction in EndTxn responses, fetches, committed offsets and the final logs. It ignores
- * a partition from its first unclean election on, because that may drop records and markers.
+ * Compares the outcome of each transaction in EndTxn responses, fetches, committed offsets and the final logs. An unclean
+ * election may drop a partition's records and markers of the transactions that began before it.
  *
  * <p>A restore of the store may rewind the offsets of transactions that were not decided before the backup. It may abort
  * records of a committed transaction only if a leader lists them. In protocol V2, that also requires that the decision is
@@ -51,12 +51,13 @@ final class TransactionHistory {
     }
 
     private void observe(Logged logged, boolean commit, String source) {
-        if (cluster.wasGivenUp(logged.partition())) {
+        if (mayHaveLostMarker(logged)) {
             return;
         }
         SimTransaction transaction = transactions.get(SimTransaction.numberOf(logged.value()));
         boolean listed = !commit
-                && cluster.world.restores.isListedAsAborted(logged.producerId(), logged.partition(), logged.offset());
+                && cluster.world.restores.isListedAsAborted(
+                        logged.producerId(), logged.partition(), logged.offset(), transaction.beganMillis);
         if (listed && (!transaction.v2 || mayHaveLostDecision(transaction))) {
             cluster.world.events.count("records of listed aborts read");
         } else {
@@ -72,6 +73,11 @@ final class TransactionHistory {
     void observe(SimTransaction transaction, boolean commit, String source) {
         transaction.decidedMillis = Math.min(transaction.decidedMillis, cluster.world.nowMillis());
         transaction.observe(commit, source);
+    }
+
+    private boolean mayHaveLostMarker(Logged logged) {
+        return cluster.losses.anySince(
+                logged.partition(), transactions.get(SimTransaction.numberOf(logged.value())).beganMillis);
     }
 
     private boolean mayHaveLostDecision(SimTransaction transaction) {
@@ -117,7 +123,7 @@ final class TransactionHistory {
             for (SimTransaction.Write write : transaction.writes) {
                 if (transaction.isCommitted()
                         && logs.containsKey(write.partition())
-                        && !cluster.wasGivenUp(write.partition())
+                        && !cluster.losses.excuses(write.partition(), transaction.beganMillis, -1, write.value())
                         && !present.contains(write.value())) {
                     throw new Violation(8, transaction + " is committed, but its record " + write.value() + " is lost");
                 }
@@ -145,7 +151,8 @@ final class TransactionHistory {
                 .mapToLong(each -> each.get(0).offset())
                 .min()
                 .orElse(-1);
-        if (firstOpen >= 0 && !cluster.wasGivenUp(partition) && !waitsForEvidence(partition, firstOpen)) {
+        if (!open.values().stream().flatMap(List::stream).allMatch(this::mayHaveLostMarker)
+                && !waitsForEvidence(partition, firstOpen)) {
             throw new Violation(4, "partition " + partition + " is stable, but has records without a marker: " + open);
         }
     }

@@ -12,8 +12,12 @@ import io.rowlock.broker.simulation.SimNode;
 import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Checks invariant 17 for the backup, while the bucket loses objects, fails, or gets no uploads. Whenever the backup reports no problem, it restores the right value of every key. It also ends without a problem, unless the bucket had the only copy.
@@ -28,11 +32,14 @@ public final class BackupRepairSimulation extends SeededSimulation {
 
     private static final class Run extends BackupScenarios {
         private static final int STEPS = 40;
+        private static final Pattern ONLY_COPY =
+                Pattern.compile("the object (\\S+) with the offsets (\\d+) .*No node has those records");
         /** A lost object is found before the next manifest, unless that is under way. */
         private static final int MANIFESTS_TO_NOTICE = 2;
 
         private final SimRandom random = world.chanceOf("repair");
         private final List<String> written = new ArrayList<>();
+        private final Set<String> destroyed = new HashSet<>();
         private final boolean tiered;
         private final Map<String, String> configs;
         private boolean paused;
@@ -61,7 +68,7 @@ public final class BackupRepairSimulation extends SeededSimulation {
             setPaused(false);
             advance(10);
             check();
-            boolean gone = tiered && state().problem().contains("No node has those records");
+            boolean gone = tiered && reportsLostOnlyCopy();
             world.events.count(gone ? "evicted records reported as lost" : "complete backups");
             if (!gone
                     && (!state().problem().isEmpty()
@@ -69,6 +76,14 @@ public final class BackupRepairSimulation extends SeededSimulation {
                 throw new ClientHistory.Violation(RULE, "the backup does not recover: " + state());
             }
             return world.events;
+        }
+
+        /** Whether the problem names an object that this run has destroyed, with records that the leader has evicted. */
+        private boolean reportsLostOnlyCopy() {
+            Matcher problem = ONLY_COPY.matcher(state().problem());
+            return problem.find()
+                    && destroyed.contains(problem.group(1))
+                    && Long.parseLong(problem.group(2)) < leader().leaderLog().startOffset();
         }
 
         private void write() {
@@ -113,6 +128,7 @@ public final class BackupRepairSimulation extends SeededSimulation {
                 } else {
                     bucket.objects.delete(List.of(key));
                 }
+                destroyed.add(key);
                 world.events.count("lost " + kind);
                 distrust();
             }

@@ -7,7 +7,6 @@ import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.simulation.ClientHistory;
 import io.rowlock.broker.simulation.Records;
-import io.rowlock.broker.simulation.ReplicaInvariants;
 import io.rowlock.broker.simulation.SimBrokerProcess;
 import io.rowlock.broker.simulation.SimCluster;
 import io.rowlock.broker.simulation.SimNode;
@@ -42,6 +41,7 @@ final class LinkInvariants {
     /** The log end offset of each replica when it last led. */
     private final Map<Partition, Long> leaderEnds = new HashMap<>();
 
+    private final Map<Integer, Long> firstSkipMillis = new HashMap<>();
     private final Set<Integer> unverifiable = new HashSet<>();
 
     LinkInvariants(SimCluster cluster, SimSource source) {
@@ -96,11 +96,12 @@ final class LinkInvariants {
         }
     }
 
-    /** Invariant 17. A restored store may lack the report, and lists its own loss instead. */
+    /** Invariant 17. A backup from before the skip may lack the report, and lists its own loss instead. */
     private void checkSkipIsReported(int index, LogSnapshot log, Copy copy) {
         if (log.startOffset() > 0
                 && copy.start() > log.startOffset()
-                && cluster.world.events.of("stores put back") == 0) {
+                && !cluster.world.restores.mayHaveLost(
+                        0, firstSkipMillis.computeIfAbsent(index, any -> cluster.world.nowMillis()))) {
             cluster.world.events.count("skips reported");
             if (SkippedRecords.of(cluster.image(), SimSource.LINK).stream()
                     .noneMatch(loss -> loss.message().contains("topic-" + index))) {
@@ -111,12 +112,7 @@ final class LinkInvariants {
     }
 
     static Copy read(LogSnapshot log) {
-        List<RecordBatch> all = new ArrayList<>();
-        for (long from = log.startOffset();
-                from < log.endOffset();
-                from = all.get(all.size() - 1).nextOffset()) {
-            Records.forEachBatch(ReplicaInvariants.read(log, from, log.endOffset()), all::add);
-        }
+        List<RecordBatch> all = Records.batches(log);
         List<RecordBatch> copied = new ArrayList<>();
         long start = log.startOffset();
         for (int i = 0; i < all.size(); i++) {
@@ -168,20 +164,24 @@ final class LinkInvariants {
 
     private void checkOffsets() {
         OffsetCommit offset = groupOffset();
-        // A stopped partition holds back no offsets, and a failover reports its loss.
-        if (offset == null || source.hasTruncated() || cluster.world.events.of("partitions stopped") > 0) {
+        if (offset == null) {
             return;
         }
         SimSource.Commit commit = source.commits.get(Integer.parseInt(offset.metadata()));
-        if (offset.offset() != commit.offset() || offset.leaderEpoch() >= 0) {
+        if ((offset.offset() != commit.offset() && !mayHaveStopped(0)) || offset.leaderEpoch() >= 0) {
             throw violation("the group has " + offset + ", but the source had " + commit);
         }
         for (int index = 0; index < committed.length; index++) {
-            if (committed[index] < commit.outputEnds().get(index) && !mayBeUnverifiable(index)) {
+            if (committed[index] < commit.outputEnds().get(index) && !mayHaveStopped(index)) {
                 throw violation(
                         "the group has " + commit + ", but partition " + index + " ends at " + committed[index]);
             }
         }
+    }
+
+    /** A stopped partition holds back no offsets, and a failover reports its loss. */
+    private boolean mayHaveStopped(int index) {
+        return source.logs().get(index).histories().size() > 1 || mayBeUnverifiable(index);
     }
 
     /** Whether the partition may have stopped, because it has lost its epochs and the source has compacted a leader's last batch. */

@@ -59,6 +59,7 @@ public final class LinkSimulation extends SeededSimulation {
 
         private LinkOperation operation;
         private boolean moved;
+        private long moveMillis;
 
         Run(long seed) {
             this.world = new SimWorld(
@@ -137,6 +138,7 @@ public final class LinkSimulation extends SeededSimulation {
         }
 
         private void beginMove() {
+            moveMillis = world.nowMillis();
             if (operation == LinkOperation.PROMOTE) {
                 workload.stop();
             }
@@ -159,7 +161,7 @@ public final class LinkSimulation extends SeededSimulation {
         private void onResponse(AlterLinkResponse response) {
             ErrorCode error = ErrorCode.forCode(response.errorCode());
             if (error == ErrorCode.NONE && response.waitingFor().isEmpty()) {
-                if (!moved && operation == LinkOperation.PROMOTE && world.events.of("stores put back") == 0) {
+                if (!moved && operation == LinkOperation.PROMOTE && !mayHaveLostMove()) {
                     checkGroupHasMoved();
                 }
                 moved = true;
@@ -178,6 +180,10 @@ public final class LinkSimulation extends SeededSimulation {
                     && !(invariants.hasLostEpochs() && world.events.of("batches compacted in the source") > 0)) {
                 throw LinkInvariants.violation("the link has stopped without a reason: " + message);
             }
+        }
+
+        private boolean mayHaveLostMove() {
+            return world.restores.mayHaveLost(moveMillis, world.nowMillis());
         }
 
         private void checkGroupHasMoved() {
@@ -211,14 +217,13 @@ public final class LinkSimulation extends SeededSimulation {
             world.events.count(operation == LinkOperation.PROMOTE ? "promotions" : "failovers");
             for (int index = 0; index < producers.size(); index++) {
                 LogSnapshot log = Objects.requireNonNull(leader(index)).leaderLog();
-                if (!cluster.wasGivenUp(index)) {
-                    checkPartition(index, LinkInvariants.read(log));
-                }
+                checkPartition(index, LinkInvariants.read(log));
             }
             TopicInfo late = cluster.image().topic("late");
             if (operation == LinkOperation.PROMOTE
                     && world.events.of("topics added to the source") > 0
-                    && world.events.of("stores put back") + world.events.of("unclean elections in the added topic") == 0
+                    && !mayHaveLostMove()
+                    && world.events.of("unclean elections in the added topic") == 0
                     && (late == null
                             || !Objects.requireNonNull(LinkedTopic.of(late.configs()))
                                     .copiedEnds()
@@ -240,16 +245,21 @@ public final class LinkSimulation extends SeededSimulation {
                     true,
                     List.of());
             if (operation == LinkOperation.PROMOTE
+                    && !cluster.losses.anySince(index, moveMillis)
                     && (copy.copiedEnd() != original.end() || !LinkInvariants.isCopyOf(retained, current))) {
                 throw LinkInvariants.violation("partition " + index + " was promoted as " + copy
                         + ", but the source ends at " + original.end());
             }
             Map<Long, String> local = new HashMap<>();
             copy.local().forEach(batch -> Records.forEach(batch, local::put));
-            if (!local.entrySet().containsAll(producers.get(index).acknowledged.entrySet())) {
-                throw LinkInvariants.violation("partition " + index + " has acknowledged "
-                        + producers.get(index).acknowledged + ", but has " + local);
-            }
+            SimLinkProducer producer = producers.get(index);
+            producer.acknowledged.forEach((offset, value) -> {
+                long sentMillis = Objects.requireNonNull(producer.firstSentMillis.get(value));
+                if (!value.equals(local.get(offset)) && !cluster.losses.excuses(index, sentMillis, offset, value)) {
+                    throw LinkInvariants.violation("partition " + index + " has acknowledged " + value + " at " + offset
+                            + ", but has " + local);
+                }
+            });
             world.events.count("batches copied", copy.copied().size());
         }
     }

@@ -13,6 +13,7 @@ import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +27,8 @@ final class SimLinkProducer {
 
     /** The values by their offsets. */
     final Map<Long, String> acknowledged = new TreeMap<>();
+
+    final Map<String, Long> firstSentMillis = new HashMap<>();
 
     private final SimWorld world;
     private final SimClient client;
@@ -44,6 +47,7 @@ final class SimLinkProducer {
 
     private void send() {
         String value = LinkInvariants.LOCAL_PREFIX + acknowledged.size();
+        firstSentMillis.putIfAbsent(value, world.nowMillis());
         RecordBatchBuilder batch = new RecordBatchBuilder(CompressionType.NONE)
                 .add(world.clock.wallMillis(), null, value.getBytes(StandardCharsets.UTF_8));
         if (acknowledged.isEmpty()) {

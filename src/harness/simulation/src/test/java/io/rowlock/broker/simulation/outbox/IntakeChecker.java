@@ -11,12 +11,12 @@ import io.rowlock.broker.simulation.SimCluster;
 import io.rowlock.broker.simulation.SimOutbox;
 import io.rowlock.broker.simulation.SimSinks;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 
 /** Reads the simulated topic as an intake, and checks invariant 16: each of its records is scheduled once, with its due time. */
 final class IntakeChecker {
@@ -24,18 +24,32 @@ final class IntakeChecker {
     private final SimSinks.Entry intake;
     private final List<SinkChanges.Command> commands = new ArrayList<>();
 
-    /** The first offset of each partition that the intake is responsible for. */
-    private final Map<Integer, Long> firstOffsets = new HashMap<>();
+    /** Offsets that the intake may skip, because a client had deleted them when it started or reported them. */
+    private record Deleted(int partition, long from, long until) {}
 
-    IntakeChecker(SimCluster cluster, SimOutbox database) {
+    private final List<Deleted> deleted = new ArrayList<>();
+    private final Set<Integer> started = new HashSet<>();
+
+    /** @param deletedBefore returns the highest offset that a client has tried to trim a partition to */
+    IntakeChecker(SimCluster cluster, SimOutbox database, IntToLongFunction deletedBefore) {
         this.cluster = cluster;
         this.intake = database.sinks.add(cluster.topic.name(), Sink.Mode.INTAKE, changes -> {
             commands.addAll(changes.commands());
-            changes.commands()
-                    .forEach(each -> firstOffsets.putIfAbsent(
-                            each.record().partition(), each.record().offset()));
-            changes.positions()
-                    .forEach((partition, position) -> firstOffsets.putIfAbsent(partition, position.nextOffset()));
+            changes.positions().forEach((partition, position) -> {
+                long resumed = changes.commands().stream()
+                        .filter(each -> each.record().partition() == partition)
+                        .mapToLong(each -> each.record().offset())
+                        .min()
+                        .orElse(position.nextOffset());
+                long until = Math.min(resumed, deletedBefore.applyAsLong(partition));
+                if (started.add(partition)) {
+                    deleted.add(new Deleted(partition, 0, until));
+                }
+                changes.parked().stream()
+                        .filter(each -> each.partition() == partition)
+                        .forEach(each -> deleted.add(new Deleted(
+                                partition, each.reason() == SinkChanges.Reason.TRUNCATED ? 0 : each.offset(), until)));
+            });
         });
     }
 
@@ -50,33 +64,38 @@ final class IntakeChecker {
 
     /** @param log the values by offset, including the records that a client has deleted */
     void check(int partition, SortedMap<Long, Long> log) {
-        if (cluster.wasGivenUp(partition)) {
-            return;
-        }
-        TreeMap<Long, Long> scheduled = new TreeMap<>();
+        // After an unclean election, an offset may have had several records.
+        boolean diverged = cluster.wasGivenUp(partition);
+        Set<Long> scheduled = new HashSet<>();
         for (SinkChanges.Command command : commands) {
             long offset = command.record().offset();
             if (command.record().partition() == partition) {
-                require(scheduled.put(offset, command.dueMillis()) == null, partition, offset, "was scheduled twice");
-                require(Objects.equals(log.get(offset), command.dueMillis()), partition, offset, "is not in the log");
+                require(scheduled.add(command.dueMillis()) || diverged, partition, offset, "was scheduled twice");
+                require(
+                        Objects.equals(log.get(offset), command.dueMillis()) || diverged,
+                        partition,
+                        offset,
+                        "is not in the log");
             }
         }
         cluster.world.events.count("records scheduled by an intake", scheduled.size());
-        TreeMap<Long, Long> expected = new TreeMap<>(log.tailMap(Objects.requireNonNull(firstOffsets.get(partition))));
         for (SinkChanges.Parked parked : intake.parked) {
-            if (parked.partition() == partition) {
+            if (parked.partition() == partition && !(diverged && parked.reason() == SinkChanges.Reason.TRUNCATED)) {
                 require(
                         parked.reason() == SinkChanges.Reason.RECORDS_DELETED,
                         partition,
                         parked.offset(),
                         "is " + parked.reason());
                 cluster.world.events.count("deleted ranges that a sink reported");
-                Long resumed = scheduled.ceilingKey(parked.offset());
-                expected.subMap(parked.offset(), resumed == null ? Long.MAX_VALUE : resumed)
-                        .clear();
             }
         }
-        expected.keySet().forEach(offset -> require(scheduled.containsKey(offset), partition, offset, "was skipped"));
+        log.forEach((offset, value) ->
+                require(scheduled.contains(value) || isDeleted(partition, offset), partition, offset, "was skipped"));
+    }
+
+    private boolean isDeleted(int partition, long offset) {
+        return deleted.stream()
+                .anyMatch(each -> each.partition() == partition && each.from() <= offset && offset < each.until());
     }
 
     private static void require(boolean condition, int partition, long offset, String problem) {

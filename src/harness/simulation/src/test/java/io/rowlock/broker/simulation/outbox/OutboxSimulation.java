@@ -57,6 +57,7 @@ public final class OutboxSimulation extends SeededSimulation {
         for (int step = 0; step < 50 * seconds; step++) {
             cluster.world.scheduler.advance(Duration.ofMillis(20));
             cluster.world.requireNoFailure();
+            cluster.recordIsr();
             workload.check(cluster.topicInfo());
         }
     }

@@ -83,6 +83,12 @@ final class OutboxWorkload implements Invariant {
     /** For each partition, the highest log start offset that a replica has had. */
     private final Map<Integer, Long> deletedBefore = new HashMap<>();
 
+    /** For each partition, the highest offset of a DeleteRecords request. */
+    private final Map<Integer, Long> requestedBefore = new HashMap<>();
+
+    /** The rows that those requests were meant to delete. */
+    private final Set<Long> deletedRows = new HashSet<>();
+
     private final IntakeChecker intake;
     private final List<SimTable> tables;
 
@@ -97,7 +103,7 @@ final class OutboxWorkload implements Invariant {
         this.admin = new SimClient(world, "admin", cluster.nodes.size(), cluster.topic);
         this.deletesRecords = random.chance(400);
         world.outboxes.addAll(List.of(new SimOutbox(world, "shop"), new SimOutbox(world, "warehouse")));
-        this.intake = new IntakeChecker(cluster, world.outboxes.get(0));
+        this.intake = new IntakeChecker(cluster, world.outboxes.get(0), this::requestedBefore);
         this.tables = Stream.of(Sink.Mode.LATEST, Sink.Mode.ALL)
                 .map(mode -> new SimTable(world, world.outboxes.get(1), cluster.topic.name(), mode))
                 .toList();
@@ -193,6 +199,12 @@ final class OutboxWorkload implements Invariant {
         }
         PartitionView view = replica.view();
         deletedBefore.merge(partition, view.openLog().startOffset(), Math::max);
+        if (view.openLog().startOffset() > requestedBefore(partition)) {
+            throw new ClientHistory.Violation(
+                    11,
+                    "no client has deleted partition " + partition + " up to "
+                            + view.openLog().startOffset());
+        }
         TreeMap<Long, Long> known = seen.get(partition);
         long from = known.isEmpty() ? 0 : known.lastKey() + 1;
         read(view, from, known);
@@ -206,6 +218,10 @@ final class OutboxWorkload implements Invariant {
             expireProducers(replica);
         }
         if (!finishing && deletesRecords && view.leader() == node.id && random.chance(20)) {
+            requestedBefore.merge(partition, view.highWatermark(), Math::max);
+            TreeMap<Long, Long> rows = new TreeMap<>();
+            read(view, 0, rows);
+            deletedRows.addAll(rows.values());
             DeleteRecordsRequest.DeleteRecordsPartition upTo = new DeleteRecordsRequest.DeleteRecordsPartition()
                     .setPartitionIndex(partition)
                     .setOffset(view.highWatermark());
@@ -221,6 +237,10 @@ final class OutboxWorkload implements Invariant {
                     request,
                     any -> world.events.count("DeleteRecords requests"));
         }
+    }
+
+    private long requestedBefore(int partition) {
+        return requestedBefore.getOrDefault(partition, 0L);
     }
 
     /** Makes the replica forget its idle producers, so that only the leader's search can recognize a repeated batch. */
@@ -279,10 +299,6 @@ final class OutboxWorkload implements Invariant {
 
     private void checkTables(PartitionInfo info) {
         int partition = info.index();
-        // An unclean election can bring back records that a client had deleted before a sink could read them.
-        if (deletesRecords && cluster.wasGivenUp(partition)) {
-            return;
-        }
         long logStart = Objects.requireNonNull(cluster.view(info.leader(), partition))
                 .openLog()
                 .startOffset();
@@ -328,7 +344,7 @@ final class OutboxWorkload implements Invariant {
     private void checkFate(Call call, boolean delivered) {
         ParkReason reason = call.outbox.parkReason(call.tick);
         Integer partition = call.outbox.sentTo.get(call.tick);
-        boolean mayBeLost = partition != null && cluster.wasGivenUp(partition);
+        long sentMillis = call.outbox.firstSentMillis.getOrDefault(call.tick, Long.MAX_VALUE);
         if (call.cancelled) {
             if (delivered || reason != null) {
                 throw new ClientHistory.Violation(16, "row " + call.tick + " left the database after its cancel");
@@ -339,14 +355,21 @@ final class OutboxWorkload implements Invariant {
                     call,
                     "has no partition, but its fate is " + reason);
         } else if (reason == null) {
-            require(delivered || mayBeLost, call, "is lost");
+            require(delivered || (partition != null && mayBeGone(partition, sentMillis, call.tick)), call, "is lost");
         } else {
             world.events.count("rows parked with an unknown outcome");
             require(
-                    reason == ParkReason.OUTCOME_UNKNOWN && (deletesRecords || mayBeLost),
+                    reason == ParkReason.OUTCOME_UNKNOWN
+                            && partition != null
+                            && (requestedBefore(partition) > 0 || cluster.losses.anySince(partition, sentMillis)),
                     call,
                     "was parked as " + reason);
         }
+    }
+
+    private boolean mayBeGone(int partition, long sentMillis, long id) {
+        return (cluster.wasGivenUp(partition) && deletedRows.contains(id))
+                || cluster.losses.excuses(partition, sentMillis, -1, Long.toString(id));
     }
 
     private static void require(boolean condition, Call call, String problem) {

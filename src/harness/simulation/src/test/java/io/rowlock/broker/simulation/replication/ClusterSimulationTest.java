@@ -26,6 +26,7 @@ class ClusterSimulationTest {
             Map.entry("unclean restarts", 1_000),
             Map.entry("journal replays", 500),
             Map.entry("unclean elections", 50),
+            Map.entry("records that an unclean election must keep", 1_000),
             Map.entry("kills", 1_500),
             Map.entry("power losses", 2_000),
             Map.entry("pauses past the lease", 600),

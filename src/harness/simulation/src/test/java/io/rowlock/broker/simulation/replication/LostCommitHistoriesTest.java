@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.partition.PartitionView;
@@ -280,6 +281,39 @@ class LostCommitHistoriesTest extends SteppedCluster {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"another data directory", "waiting for an unclean election", "excluded node 2"})
+    void anElectionWithoutTheOnlyCompleteLogIsALoss(String cause) {
+        start(1);
+        Runnable backup = leadUnseen();
+        cluster.replaceDisk(cluster.node(2)::replaceDisk);
+        world.conditions.clear();
+        if (!cause.startsWith("excluded")) {
+            cluster.node(2).start();
+        }
+        run(SEVERAL_LEASES);
+        assertThat(partition().leader()).isNegative();
+        if (cause.startsWith("waiting")) {
+            backup = world.store.backUp();
+            world.store.allocateProducerIds(1);
+            run(SEVERAL_LEASES);
+        }
+        cluster.restoreStore(backup);
+        await(() -> {
+            if (cluster.node(2).run() == null) {
+                world.store.goOnWithout(2);
+            }
+            return cluster.image().version() > RollbackCheck.MARGIN
+                    && partition().leader() > 0;
+        });
+
+        assertThat(Loss.in(cluster.image()))
+                .anySatisfy(loss ->
+                        assertThat(loss.message()).contains("Acknowledged records may be lost", cause, "topic=[0"));
+        write("after");
+        healAndVerify();
+    }
+
+    @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
     void onlyANodeThatHasRecordedEverythingConfirmsTheStore(boolean killed, boolean diskFull) {
         start(1);
@@ -328,5 +362,6 @@ class LostCommitHistoriesTest extends SteppedCluster {
         }
         cluster.restoreStore(backup);
         healAndVerify();
+        assertThat(Loss.in(cluster.image())).extracting(Loss::origin).containsOnly("PostgreSQL");
     }
 }

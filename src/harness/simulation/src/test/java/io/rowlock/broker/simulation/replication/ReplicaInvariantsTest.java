@@ -23,6 +23,15 @@ class ReplicaInvariantsTest extends SteppedCluster {
         step(Duration.ofSeconds(3));
         produce();
         electAReplicaThatLags();
+        assertThat(cluster.losses.excuses(0, 0, 0, "all-0-0"))
+                .as("a record of the winner")
+                .isFalse();
+        assertThat(cluster.losses.excuses(0, 0, -1, "other"))
+                .as("an earlier record")
+                .isTrue();
+        assertThat(cluster.losses.excuses(0, world.nowMillis() + 1, -1, "other"))
+                .as("a later record")
+                .isFalse();
 
         truncated.start();
         step(FAILOVER);

@@ -25,7 +25,6 @@ import io.rowlock.broker.simulation.SimWorld;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.testkit.wait.Wait;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,11 +50,17 @@ final class ShareWorkload implements Invariant {
     private final List<SimProducer> producers = new ArrayList<>();
     private final Set<String> accepted = new HashSet<>();
     private final Map<String, Long> confirmedAt = new HashMap<>();
+
+    /** When each record's first final acknowledgement was sent. */
+    private final Map<String, Long> acknowledgingAt = new HashMap<>();
+
+    private final ClientHistory history;
     private boolean finishing;
 
     ShareWorkload(SimCluster cluster) {
         this.cluster = cluster;
         this.world = cluster.world;
+        this.history = new ClientHistory(cluster);
     }
 
     /** Call before the nodes start. A node that has not loaded the group's settings yet archives rejected records without dead letters. */
@@ -78,7 +83,6 @@ final class ShareWorkload implements Invariant {
         assertThat(cluster.nodes)
                 .as("nodes that know the dead-letter topic")
                 .allMatch(node -> Objects.requireNonNull(node.run()).replica(DEAD_LETTERS, 0) != null);
-        ClientHistory history = new ClientHistory(cluster);
         for (int partition = 0; partition < cluster.topic.partitions(); partition++) {
             world.groupStore.shares().restore(Map.of(key(partition), ShareState.startingAt(ShareState.NO_OFFSET)));
             String name = "producer-" + partition;
@@ -105,6 +109,9 @@ final class ShareWorkload implements Invariant {
     }
 
     void onAcknowledging(String value, Acknowledgement.Type type) {
+        if (type != Acknowledgement.Type.RELEASE) {
+            acknowledgingAt.putIfAbsent(value, world.nowMillis());
+        }
         if (type == Acknowledgement.Type.ACCEPT) {
             accepted.add(value);
         }
@@ -119,7 +126,9 @@ final class ShareWorkload implements Invariant {
     void onDelivered(int partition, String value, long sentAt) {
         long confirmed = confirmedAt.getOrDefault(value, Long.MAX_VALUE);
         // A restore loses acknowledgements. After an unclean election, a producer may write a record again.
-        if (confirmed < sentAt && !world.restores.mayHaveLost(0, confirmed) && !cluster.wasGivenUp(partition)) {
+        if (confirmed < sentAt
+                && !world.restores.mayHaveLost(Objects.requireNonNull(acknowledgingAt.get(value)), confirmed)
+                && !cluster.losses.anySince(partition, history.createdMillis(value))) {
             throw new ClientHistory.Violation(
                     12,
                     value + " was confirmed at " + confirmed + " ms, and delivered to a fetch of " + sentAt + " ms");
@@ -158,11 +167,13 @@ final class ShareWorkload implements Invariant {
 
     @Override
     public void checkFinalState(TopicInfo topic) {
-        Set<String> dead = new HashSet<>(values(deadLetterView()));
+        Set<String> dead = new HashSet<>(values(deadLetterView()).values());
         world.events.count("dead letters", dead.size());
         world.events.count("acknowledgements confirmed", confirmedAt.size());
         for (PartitionInfo info : topic.partitions()) {
-            for (String value : values(cluster.view(info.leader(), info.index()))) {
+            Map<Long, String> log = values(cluster.view(info.leader(), info.index()));
+            history.verifyAgainst(info.index(), log);
+            for (String value : log.values()) {
                 if (!accepted.contains(value) && !dead.contains(value)) {
                     throw new ClientHistory.Violation(12, value + " was neither accepted nor written as a dead letter");
                 }
@@ -170,12 +181,12 @@ final class ShareWorkload implements Invariant {
         }
     }
 
-    private static Collection<String> values(@Nullable PartitionView leader) {
+    private static Map<Long, String> values(@Nullable PartitionView leader) {
         LogSnapshot log = Objects.requireNonNull(leader).leaderLog();
         TreeMap<Long, String> values = new TreeMap<>();
         for (long from = 0; from < log.endOffset(); from = values.lastKey() + 1) {
             Records.forEach(ReplicaInvariants.read(log, from, log.endOffset()), values::put);
         }
-        return values.values();
+        return values;
     }
 }
