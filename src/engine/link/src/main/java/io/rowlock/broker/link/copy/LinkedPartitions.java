@@ -57,9 +57,6 @@ public final class LinkedPartitions {
     /** A promoted partition lacks its boundary only after an unclean election. */
     private static final Duration PROMOTED_INTERVAL = Duration.ofSeconds(5);
 
-    private static final CompletionStage<List<ActiveProducer>> NONE_ABORTED =
-            CompletableFuture.completedStage(List.of());
-
     private final LinkEnvironment environment;
     private final Executor executor =
             new SerialExecutor(failure -> LOG.log(System.Logger.Level.ERROR, "A task of a link failed", failure));
@@ -152,7 +149,7 @@ public final class LinkedPartitions {
                 .state()
                 .thenCompose(state -> state != null && state.readOnly()
                         ? reportAndAbort(partition, link, state.view().leaderEpoch())
-                        : NONE_ABORTED)
+                        : CompletableFuture.completedStage(List.<ActiveProducer>of()))
                 .whenCompleteAsync(
                         (producers, failure) -> {
                             writingBoundary.remove(partition);
@@ -188,8 +185,9 @@ public final class LinkedPartitions {
                 .thenCompose(open -> open.isEmpty() || !leads.getAsBoolean()
                         ? CompletableFuture.completedFuture(null)
                         : report(partition, link, open))
-                .thenCompose(
-                        stored -> leads.getAsBoolean() ? partition.linkedLog().writeBoundary() : NONE_ABORTED);
+                .thenCompose(stored -> leads.getAsBoolean()
+                        ? partition.linkedLog().writeBoundary()
+                        : CompletableFuture.completedStage(List.of()));
     }
 
     private static List<Long> ids(List<ActiveProducer> producers) {
