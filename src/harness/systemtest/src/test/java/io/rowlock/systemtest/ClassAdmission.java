@@ -21,9 +21,9 @@ import org.junit.platform.launcher.TestPlan;
  */
 public final class ClassAdmission implements TestExecutionListener {
     private static final int ALWAYS_ADMITTED = 2;
-    private static final double SPARE_SHARE_MIN = 0.3;
+    private static final double SPARE_SHARE_MIN = 0.2;
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(250);
-    private static final int SAMPLES = 40;
+    private static final int SAMPLES = 12;
     private static final Path CPU_TIMES = Path.of("/proc/stat");
 
     /** Has one file for each class that runs or waits. Its name begins with the process id. */
