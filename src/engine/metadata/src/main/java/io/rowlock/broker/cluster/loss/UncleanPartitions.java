@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The partitions whose ISR has not been complete since an unclean election. A replica outside it may still have the former history. */
+/**
+ * The partitions whose ISR has not been complete since an unclean election, or one from logs. A replica outside it may still have the
+ * former history.
+ */
 public final class UncleanPartitions {
     /** {@code [topic id, partition] -> []}. */
     public static final EntryKind<Set<PartitionId>> STORED = new EntryKind<>(

@@ -138,7 +138,7 @@ final class LeadershipRules {
     }
 
     /** Also drops the marks of deleted topics. */
-    private static void markUnclean(MetadataTransaction tx, Set<PartitionId> partitions) {
+    static void markUnclean(MetadataTransaction tx, Set<PartitionId> partitions) {
         Set<PartitionId> marked = tx.entries().get(UncleanPartitions.STORED);
         Set<PartitionId> existing = tx.read().partitions(marked).keySet();
         UncleanPartitions.remove(

@@ -91,18 +91,26 @@ final class RecoveryRules {
                 tx.read().completeReplicaReports().stream().collect(Collectors.groupingBy(StoredReport::partition));
         Nodes nodes = tx.read().nodes();
         Set<PartitionId> recovered = new HashSet<>();
+        Set<PartitionId> withOtherLogs = new HashSet<>();
         tx.update(tx.read().partitions(reports.keySet()), (id, row) -> {
             PartitionInfo next = elect(row.info(), reports.getOrDefault(id, List.of()), nodes);
             if (next == null) {
                 return row;
             }
             recovered.add(id);
+            if (!next.inSyncReplicas().containsAll(next.replicas())) {
+                withOtherLogs.add(id);
+            }
             return row.with(next);
         });
         if (!recovered.isEmpty()) {
             tx.add(new PartitionsRecovered(recovered));
             RecoveryLosses.onElected(
                     tx, recovered.stream().flatMap(id -> reports.getOrDefault(id, List.of()).stream()));
+        }
+        if (!withOtherLogs.isEmpty()) {
+            // This election may drop records, and so may one whose mark was among the lost commits.
+            LeadershipRules.markUnclean(tx, withOtherLogs);
         }
         return recovered.size();
     }

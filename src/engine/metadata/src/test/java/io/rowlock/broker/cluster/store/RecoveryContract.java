@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
@@ -247,6 +248,19 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         PartitionInfo now = one.look(id);
         assertThat(now.leader()).isEqualTo(2);
         assertThat(now.inSyncReplicas()).containsExactly(2, 3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 100, false", "-1, 200, true", "-1, 50, true"})
+    void aPartitionIsUncleanIfALogDiffersFromTheWinner(int lastEpoch, long end, boolean unclean) {
+        Node one = join(1);
+        Node two = join(2);
+        Node three = join(3);
+        PartitionId id = putBack(one, two, three);
+        one.report(id, 5, 100);
+        two.report(id, 5, 100);
+        three.report(id, lastEpoch, end);
+        assertThat(one.look().entries().get(UncleanPartitions.STORED)).isEqualTo(unclean ? Set.of(id) : Set.of());
     }
 
     @Test
