@@ -169,6 +169,10 @@ final class SegmentTruncator {
     private void deleteFrom(LogView view, int first) throws IOException {
         long keptBase = view.segmentBaseOffset(Math.max(0, first - 1));
         for (int i = view.segmentCount() - 1; i >= first; i--) {
+            if (i == 0 && view.segmentCount() > 1) {
+                // A later segment could otherwise return alone, and pass for the log start.
+                disk.syncDirectory(directory);
+            }
             view.segmentFile(i).retire();
             SegmentGaps.deleteLast(disk, directory, keptBase, view.segmentBaseOffset(i));
         }

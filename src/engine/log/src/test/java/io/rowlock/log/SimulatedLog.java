@@ -189,10 +189,7 @@ final class SimulatedLog {
             stats.count("ends lost that were not durable");
         }
         model.truncate(view.logEndOffset());
-        if (durable > model.start) {
-            // Of a log of which nothing was durable the first segments may be lost and later ones be there.
-            assertThat(view.logStartOffset()).isLessThanOrEqualTo(Math.max(model.start, pendingStart));
-        }
+        assertThat(view.logStartOffset()).isLessThanOrEqualTo(Math.max(model.start, pendingStart));
         pendingStart = 0;
         assertThat(view.logStartOffset()).isGreaterThanOrEqualTo(durableStart);
         model.start = view.logStartOffset();

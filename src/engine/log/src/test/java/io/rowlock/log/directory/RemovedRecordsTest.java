@@ -166,6 +166,22 @@ class RemovedRecordsTest {
     }
 
     @Test
+    void anInterruptedFullTruncationLeavesNoLaterSegmentAlone() throws IOException {
+        for (int seed = 0; seed < 4 * POWER_LOSSES; seed++) {
+            create(seed);
+            append(Batches.plain(2, 1));
+            log.roll();
+            appendAndCheckpoint(2);
+            disk.crashAtOperation(1 + seed % 50);
+            Throwable crash = catchThrowable(() -> log.truncateFullyAndStartAt(1));
+
+            losePower();
+
+            assertThat(log.view().logStartOffset()).as("after %s", crash).isLessThanOrEqualTo(1);
+        }
+    }
+
+    @Test
     void aPowerLossInTheFirstSyncIsNotTakenForARemovedSegment() throws IOException {
         int operation = 0;
         do {

@@ -346,25 +346,34 @@ final class JournalSimulation {
     private void start() throws IOException {
         while (true) {
             try {
-                if (random.chance(200)) {
-                    disk.crashAtOperation(1 + random.nextInt(80));
+                if (tryStart()) {
+                    return;
                 }
-                // The journal's directory may change at any start.
-                boolean separate = random.chance(300);
-                count("starts with a separate directory", separate ? 1 : 0);
-                node = new JournaledNode(disk, ROOT, separate ? SEPARATE : null, random.split(), openFiles);
-                for (Replica replica : replicas) {
-                    recover(replica);
-                }
-                disk.setFaults(faults);
-                return;
             } catch (SimulatedCrashException e) {
                 count("crashes during a start", 1);
-            } catch (IOException e) {
-                requireExplained(e);
             }
             restartMachineOrProcess();
         }
+    }
+
+    private boolean tryStart() throws IOException {
+        if (random.chance(200)) {
+            disk.crashAtOperation(1 + random.nextInt(80));
+        }
+        // The journal's directory may change at any start.
+        boolean separate = random.chance(300);
+        count("starts with a separate directory", separate ? 1 : 0);
+        try {
+            node = new JournaledNode(disk, ROOT, separate ? SEPARATE : null, random.split(), openFiles);
+            for (Replica replica : replicas) {
+                recover(replica);
+            }
+        } catch (IOException e) {
+            requireExplained(e);
+            return false;
+        }
+        disk.setFaults(faults);
+        return true;
     }
 
     private void recover(Replica replica) throws IOException {
@@ -372,13 +381,9 @@ final class JournalSimulation {
         LogView view = log.view();
         assertThat(view.logEndOffset()).as("end of log %d", replica.index).isBetween(replica.confirmed, (long)
                 replica.batches.size());
-        if (replica.confirmed > replica.deletedBefore) {
-            assertThat(Math.max(view.logStartOffset(), view.segmentBaseOffset(0)))
-                    .as("start of log %d", replica.index)
-                    .isLessThanOrEqualTo(replica.deletedBefore);
-        }
-        // Without a confirmed record, the first segments may be lost while later ones survive.
-        replica.deletedBefore = Math.max(replica.deletedBefore, view.logStartOffset());
+        assertThat(Math.max(view.logStartOffset(), view.segmentBaseOffset(0)))
+                .as("start of log %d", replica.index)
+                .isLessThanOrEqualTo(replica.deletedBefore);
         ByteArrayOutputStream found = new ByteArrayOutputStream();
         for (int i = 0; i < view.segmentCount(); i++) {
             found.writeBytes(disk.readAll(LogFiles.log(log.directory(), view.segmentBaseOffset(i))));
