@@ -47,7 +47,7 @@ final class GuaranteeLog {
         Acknowledgment ack = method.getAnnotation(Acknowledgment.class);
         return ack != null
                 ? ack.value() == Acknowledgment.Strategy.PRE_PROCESSING
-                : method.getReturnType().getSimpleName().matches("Multi|(Publisher|Processor)(Builder)?")
+                : method.getReturnType().getName().matches(".*[.$](Multi|(Publisher|Processor)(Builder)?)")
                         && !method.toGenericString().matches(".*\\.(Message|\\w*KafkaRecord)<.*");
     }
 

@@ -236,8 +236,7 @@ public final class SqlModes {
                         + ", and take a payload or a ConsumerRecord instead of a Message");
         rules.require(
                 (returned == void.class || !returned.isPrimitive()) && !Targeted.class.isAssignableFrom(returned),
-                name(method) + " cannot return " + returned.getSimpleName()
-                        + ". Return a wrapper type, or send with emitters");
+                name(method) + " cannot return " + name(returned) + ". Return a wrapper type, or send with emitters");
     }
 
     private static boolean isAsynchronous(Class<?> type) {
@@ -281,7 +280,12 @@ public final class SqlModes {
     }
 
     private static String name(Method method) {
-        return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+        return name(method.getDeclaringClass()) + "." + method.getName();
+    }
+
+    /** {@code getSimpleName} fails for a nested class whose outer class has another loader. */
+    private static String name(Class<?> type) {
+        return type.getTypeName().replaceFirst(".*[.$]", "");
     }
 
     private record Rules(String prefix) {
