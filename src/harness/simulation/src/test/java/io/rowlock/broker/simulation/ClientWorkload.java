@@ -94,10 +94,6 @@ final class ClientWorkload implements Invariant {
     @Override
     public void checkFinalState(TopicInfo topic) {
         for (PartitionInfo info : topic.partitions()) {
-            if (cluster.waitsForOperator(info)) {
-                world.events.count("partitions that wait for an operator");
-                continue;
-            }
             PartitionView leader = cluster.view(info.leader(), info.index());
             if (leader == null) {
                 throw new AssertionError("partition " + info.index() + " has no leader");

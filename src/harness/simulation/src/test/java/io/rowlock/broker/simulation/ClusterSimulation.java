@@ -90,6 +90,7 @@ public final class ClusterSimulation {
         step(FAULT_PHASE);
         faults.end();
         heal();
+        electMissingLeaders();
         TopicInfo topic = cluster.topicInfo();
         checks.forEach(check -> check.checkFinalState(topic));
         count(topic);
@@ -133,6 +134,21 @@ public final class ClusterSimulation {
             }
         }
         world.events.count("seconds to calm down", passed.toSeconds());
+    }
+
+    /** The final checks read the leaders' logs. An election fails while no replica has registered. */
+    private void electMissingLeaders() {
+        for (int seconds = 0;
+                cluster.topicInfo().partitions().stream().anyMatch(cluster::waitsForOperator);
+                seconds++) {
+            if (seconds > CALM_MAX.toSeconds()) {
+                throw new AssertionError("an unclean election finds no leader: " + cluster);
+            }
+            cluster.nodes.forEach(SimNode::start);
+            cluster.electUncleanly();
+            step(Duration.ofSeconds(1));
+            heal();
+        }
     }
 
     private boolean isRight() {

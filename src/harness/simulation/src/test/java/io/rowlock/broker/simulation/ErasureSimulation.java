@@ -70,7 +70,10 @@ public final class ErasureSimulation extends SeededSimulation {
         private final Map<String, Deletion> deleted = new HashMap<>();
         private Map<String, DeletionState> states = Map.of();
         private final Map<String, Long> sentMillis = new HashMap<>();
-        private long trimmedBefore;
+
+        /** By the offset of a trim, the last time at which the cluster may have executed it. */
+        private final NavigableMap<Long, Long> trimMillis = new TreeMap<>();
+
         private int written;
 
         Run(long seed) {
@@ -112,10 +115,13 @@ public final class ErasureSimulation extends SeededSimulation {
             return world.events;
         }
 
-        /** After an unclean election, a trim at an offset of the former history may also delete new records. */
+        /** After an unclean election, a trim at an offset of the former history also deletes the new records that exist by then. */
         private boolean mayBeGone(long offset, String value) {
-            return cluster.losses.excuses(0, Objects.requireNonNull(sentMillis.get(value)), offset, value)
-                    || (cluster.wasGivenUp(0) && offset < trimmedBefore);
+            long sent = Objects.requireNonNull(sentMillis.get(value));
+            return cluster.losses.excuses(0, sent, offset, value)
+                    || (cluster.wasGivenUp(0)
+                            && trimMillis.tailMap(offset, false).values().stream()
+                                    .anyMatch(millis -> millis >= sent));
         }
 
         private void awaitFinal(int scopes) throws IOException {
@@ -170,13 +176,16 @@ public final class ErasureSimulation extends SeededSimulation {
             long before = Math.min(anyLiveOffset(), anyLiveOffset()) + 1;
             List<String> values = List.copyOf(live.headMap(before).values());
             live.headMap(before).clear();
-            trimmedBefore = Math.max(trimmedBefore, before);
+            trimMillis.put(before, Long.MAX_VALUE);
             client.ask(
                     leaderId(),
                     ApiKey.DELETE_RECORDS,
                     2,
                     SimSite.trimRequest(cluster.topic.name(), before),
                     response -> {
+                        if (response != null) {
+                            trimMillis.put(before, world.nowMillis());
+                        }
                         if (response instanceof DeleteRecordsResponse done
                                 && done.topics().get(0).partitions().get(0).errorCode() == 0) {
                             values.forEach(value ->
@@ -205,7 +214,7 @@ public final class ErasureSimulation extends SeededSimulation {
             cluster.recordIsr();
             Map<String, DeletionState> before = states;
             states = cluster.image().entries().get(DeletionState.STORED);
-            if (states.equals(before) || cluster.wasGivenUp(0)) {
+            if (states.equals(before)) {
                 return;
             }
             check("the bucket", StoredBytes.of(bucket), DeletionState::finalBefore);
@@ -222,7 +231,11 @@ public final class ErasureSimulation extends SeededSimulation {
             contents.forEach((name, content) -> values(content).forEach(value -> {
                 Deletion deletion = deleted.get(value);
                 DeletionState state = deletion == null ? null : states.get(deletion.scope());
-                if (deletion != null && state != null && deletion.atMillis() < reported.applyAsLong(state)) {
+                // An unclean election may undo the deletion of an earlier record.
+                if (deletion != null
+                        && state != null
+                        && deletion.atMillis() < reported.applyAsLong(state)
+                        && !cluster.losses.anySince(0, Objects.requireNonNull(sentMillis.get(value)))) {
                     throw new ClientHistory.Violation(
                             RULE, name + " of " + place + " has " + value + " after " + deletion + " and " + state);
                 }
