@@ -1,6 +1,10 @@
 package io.rowlock.postgres;
 
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,14 +62,27 @@ final class ServerLauncher {
      * @throws DataInUseException if processes of an earlier server still use the data
      */
     static Postmaster start(PostgresHome home, int port, Password password) throws IOException, InterruptedException {
-        HomeRepair.repairPermissions(home);
-        ServerLauncher launcher =
-                new ServerLauncher(home, PostgresUser.choose(home.root()), PostgresBinaries.unpack(home.root()));
-        launcher.prepareData(password);
+        ServerLauncher launcher;
+        try (Socket reservation = new Socket()) {
+            reserve(reservation, port);
+            HomeRepair.repairPermissions(home);
+            launcher = new ServerLauncher(home, PostgresUser.choose(home.root()), PostgresBinaries.unpack(home.root()));
+            launcher.prepareData(password);
+        }
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
         return launcher.launch(port);
+    }
+
+    /** The first start prepares files for seconds, and any new connection on the machine could take the port meanwhile. */
+    private static void reserve(Socket reservation, int port) throws IOException {
+        try {
+            reservation.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        } catch (BindException e) {
+            // An earlier server's connections may linger. PostgreSQL reports a port that it cannot use.
+            LOG.log(System.Logger.Level.DEBUG, "Cannot reserve port " + port, e);
+        }
     }
 
     private void prepareData(Password password) throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -299,6 +300,20 @@ class EmbeddedPostgresTest {
             assertThat(postgres().jdbcUrl()).isNotEqualTo(url);
             assertThat(ask("SELECT 1")).isEqualTo("1");
         }
+    }
+
+    @Test
+    void thePortIsReservedWhileTheDatabaseIsCreated() throws Exception {
+        launched.push(EmbeddedPostgres.launch(directory));
+        int port = Integer.parseInt(postgres().jdbcUrl().replaceAll(".*:(\\d+)/.*", "$1"));
+        Wait.await("initdb has begun")
+                .until(() -> !FileTree.children(directory.resolve("postgresql"), "data*")
+                        .isEmpty());
+
+        assertThatThrownBy(() -> new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close())
+                .isInstanceOf(BindException.class);
+        postgres().awaitReady(LIMIT);
+        assertThat(ask("SELECT 1")).isEqualTo("1");
     }
 
     private void shell(String script) {
