@@ -142,6 +142,35 @@ class ConsumerGroupTest {
     }
 
     @Test
+    void aMemberThatHasNotReportedItsFirstAssignmentMustStillRevokeIt() {
+        Member a = new Member("a").beat();
+        Set<AssignedPartition> first = a.owned;
+        Member b = joinLater("b");
+
+        a.owned = Set.of();
+        assertThat(a.exchange().assignment()).hasSize(1);
+        assertThat(b.beat().owned).isEmpty();
+
+        a.owned = first;
+        a.beat();
+        assertThat(b.beat().owned).isEmpty();
+        a.beat();
+        assertThat(b.beat().owned).hasSize(1).doesNotContainAnyElementsOf(a.owned);
+    }
+
+    @Test
+    void aMemberThatNeverTakesItsFirstAssignmentReleasesItWithTheNextHeartbeat() {
+        Member a = new Member("a").beat();
+        Member b = joinLater("b");
+
+        a.owned = Set.of();
+        a.exchange();
+        a.exchange();
+
+        assertThat(b.beat().owned).hasSize(1);
+    }
+
+    @Test
     void aMemberThatDoesNotRevokeInTimeIsRemovedAlsoAfterAFailover() {
         Member a = new Member("a").beat();
         Member b = joinLater("b");

@@ -2,6 +2,7 @@ package io.rowlock.broker.group.consumer;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.EpochMemberSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
@@ -33,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The state machine of a consumer group (KIP-848). During a migration, it also has members that use the classic protocol. */
@@ -100,7 +102,7 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
         }
         boolean matching = patterns.refresh(member, command.matcher());
         if (upToDate) {
-            membership().reconcile(effects, member, command::mayOwn);
+            membership().reconcile(effects, member, owned(effects, member, command));
         }
         boolean waiting = matching
                 || !upToDate
@@ -118,6 +120,21 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
                         ? member.current().assigned().keySet()
                         : null);
         member.respond(effects, callback, result, HeartbeatResult::failure);
+    }
+
+    /**
+     * Returns which partitions the member may own when the response reaches it. librdkafka reports none while it fetches the metadata
+     * of its first assignment, and then takes that whole assignment. Such a member must revoke what it loses, unless it retains nothing:
+     * a client that never received the assignment would not acknowledge an empty one.
+     */
+    private Predicate<AssignedPartition> owned(Effects.Builder effects, EpochMember member, HeartbeatCommand command) {
+        Predicate<AssignedPartition> reported = command::mayOwn;
+        if (command.epoch() == EpochMember.JOIN_EPOCH || !unconfirmed.contains(member) || !command.confirms(Set.of())) {
+            return reported;
+        }
+        updateTarget(effects);
+        Predicate<AssignedPartition> sent = member.current().assigned()::containsKey;
+        return nextAssignment(member, sent).assigned().isEmpty() ? reported : sent;
     }
 
     /** Repeats an assignment until it is confirmed, because librdkafka resends a heartbeat unchanged after a lost response. */

@@ -175,7 +175,7 @@ public abstract class EpochGroup implements Group {
     }
 
     @SuppressWarnings("ReferenceEquality")
-    final void updateTarget(Effects.Builder effects) {
+    protected final void updateTarget(Effects.Builder effects) {
         Set<String> topics = topics();
         if (topics != hashedTopics && !isImageBehind()) {
             MetadataImage image = context.image();
