@@ -56,6 +56,11 @@ public final class TcpProxy implements AutoCloseable {
         return port;
     }
 
+    /** Whether a client has an open connection that leads to this port, which may be a former target. */
+    public boolean hasConnectionTo(int targetPort) {
+        return open.stream().anyMatch(socket -> socket.getPort() == targetPort);
+    }
+
     private static void run(String name, Runnable task) {
         Thread thread = new Thread(task, "tcp-proxy-" + name);
         thread.setDaemon(true);

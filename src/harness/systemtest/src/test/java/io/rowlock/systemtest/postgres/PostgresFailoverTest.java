@@ -87,9 +87,11 @@ class PostgresFailoverTest {
                 Wait.until(
                         "the node listens on the new primary",
                         () -> connections(postgres.standbyPort(), "rowlock-announcements") == 1);
+                // A session whose commit waits for the promoted standby outlives its connection, so count the sockets.
+                assertThat(address.hasConnectionTo(postgres.standbyPort())).isTrue();
                 Wait.until(
-                        "the former primary has no connections",
-                        () -> connections(postgres.primaryPort(), "rowlock%") == 0);
+                        "the node has no connection to the former primary",
+                        () -> !address.hasConnectionTo(postgres.primaryPort()));
             }
         }
     }
