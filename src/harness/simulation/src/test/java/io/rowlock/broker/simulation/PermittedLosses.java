@@ -12,12 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which records the elections of incomplete replicas may have dropped. An election excuses a record only if the cluster has
- * reported a loss, the record was first sent before the election, and the winner lacked it.
+ * reported a loss in its partition, the record was first sent before the election, and the winner lacked it.
  */
 public final class PermittedLosses {
 
@@ -48,7 +49,7 @@ public final class PermittedLosses {
     }
 
     void onUncleanElection(PartitionInfo info) {
-        if (!isReported()) {
+        if (!isReported(info.index())) {
             throw new ClientHistory.Violation(17, "no loss is listed after the unclean election of " + info);
         }
         Election election = new Election(info.index(), cluster.world.nowMillis());
@@ -76,7 +77,7 @@ public final class PermittedLosses {
             if (leader == null || leader.checkLeader(info.leaderEpoch()) != ErrorCode.NONE) {
                 continue;
             }
-            each.reported = each.reported || isReported();
+            each.reported = each.reported || isReported(each.partition);
             if (!each.reported) {
                 elections.remove(each);
             } else if (each.uncommitted != null
@@ -88,10 +89,20 @@ public final class PermittedLosses {
     }
 
     /** Until all nodes have registered, a new cluster may only log its losses. */
-    private boolean isReported() {
+    private boolean isReported(int partition) {
         MetadataImage image = cluster.image();
         return !FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY)
-                || Loss.in(image).stream().anyMatch(loss -> loss.origin().equals("an election"));
+                || Loss.in(image).stream()
+                        .anyMatch(loss -> loss.origin().equals("an election") && names(loss, partition));
+    }
+
+    /** A loss of one topic ends with its partitions. Any other lists them by topic. */
+    private boolean names(Loss loss, int partition) {
+        String topic = cluster.topic.name();
+        String label = loss.topic().equals(topic) ? "Partitions: " : "[{ ]" + Pattern.quote(topic) + "=";
+        return Pattern.compile(label + "\\[(\\d+, )*" + partition + "[,\\]]")
+                .matcher(loss.message())
+                .find();
     }
 
     /** Whether the partition may have dropped any record at this time or later. */
