@@ -133,7 +133,7 @@ public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
             return reported;
         }
         updateTarget(effects);
-        Predicate<AssignedPartition> sent = member.current().assigned()::containsKey;
+        Predicate<AssignedPartition> sent = member.current().assigned().keySet()::contains;
         return nextAssignment(member, sent).assigned().isEmpty() ? reported : sent;
     }
 
