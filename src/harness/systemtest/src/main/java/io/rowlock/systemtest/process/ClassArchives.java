@@ -41,7 +41,10 @@ final class ClassArchives {
                 ServerProcess.java(),
                 Runtime.version().toString(),
                 BuildCache.versionOf(ProjectLayout.nodeJar()),
-                ProjectLayout.kafkaJars().toString());
+                ProjectLayout.kafkaJars().stream()
+                        .map(jar -> BuildCache.versionOf(jar.toPath()))
+                        .toList()
+                        .toString());
         return BuildCache.get("class-archives", version, ClassArchives::train);
     }
 
