@@ -14,6 +14,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsumerGroupSimulationTest {
 
@@ -34,6 +35,12 @@ class ConsumerGroupSimulationTest {
             assertThat(errors)
                     .contains(ErrorCode.NOT_COORDINATOR, ErrorCode.REBALANCE_IN_PROGRESS, ErrorCode.UNKNOWN_MEMBER_ID);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {430224219000638L, 430224219000701L})
+    void anUpgradeWithOutdatedMetadataGivesNoPartitionTwoOwners(long seed) {
+        assertThat(run(seed).convertedTo).contains(GroupType.CONSUMER);
     }
 
     @ParameterizedTest

@@ -404,7 +404,7 @@ final class SimulatedConsumer {
         }
     }
 
-    private static Bytes bytes(ByteBuffer buffer) {
+    static Bytes bytes(ByteBuffer buffer) {
         byte[] content = new byte[buffer.remaining()];
         buffer.get(content);
         return Bytes.of(content);

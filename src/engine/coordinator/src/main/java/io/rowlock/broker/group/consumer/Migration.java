@@ -2,6 +2,7 @@ package io.rowlock.broker.group.consumer;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.config.group.GroupSettings;
 import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import io.rowlock.broker.coordinator.store.group.Bytes;
@@ -29,10 +30,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the state of a group with members between the classic and the consumer protocol. */
 final class Migration {
+
+    /** Bounds the memory of partitions that only the members name. */
+    private static final int UNKNOWN_PARTITIONS_MAX = 20_000;
 
     private Migration() {}
 
@@ -53,11 +58,12 @@ final class Migration {
                 classic,
                 "it exceeds group.consumer.max.size");
         MetadataImage image = context.image();
+        PartitionResolver resolver = new PartitionResolver(classic, image);
         int generation = classic.generation();
         List<SortedMap<AssignedPartition, Integer>> assignments = new ArrayList<>();
         Set<AssignedPartition> allAssigned = new HashSet<>();
         for (MemberSnapshot member : classic.members()) {
-            SortedMap<AssignedPartition, Integer> assigned = assigned(classic, member, image);
+            SortedMap<AssignedPartition, Integer> assigned = assigned(classic, member, resolver);
             assignments.add(assigned);
             allAssigned.addAll(assigned.keySet());
         }
@@ -70,16 +76,16 @@ final class Migration {
             }
             // During a rebalance, a cooperative member can own partitions that no stored assignment has.
             SortedMap<AssignedPartition, Integer> revoking = new TreeMap<>();
-            subscription
-                    .ownedPartitions()
-                    .forEach(topic -> add(revoking, image.topic(topic.topic()), topic.partitions(), generation));
+            subscription.ownedPartitions().forEach(topic -> resolver.add(revoking, topic.topic(), topic.partitions()));
             revoking.keySet().removeIf(allAssigned::contains);
             SortedMap<AssignedPartition, Integer> assigned = assignments.get(members.size());
             members.add(new EpochMemberSnapshot(
                     members.size(),
                     EmbeddedProtocol.metadata(member, subscription),
                     new CurrentAssignment(generation, generation, assigned, revoking, false),
-                    new TreeSet<>(assigned.keySet())));
+                    assigned.keySet().stream()
+                            .filter(resolver::exists)
+                            .collect(Collectors.toCollection(TreeSet::new))));
             topics.addAll(subscription.topics());
         }
         int epoch = Math.max(1, generation);
@@ -99,7 +105,7 @@ final class Migration {
     }
 
     private static SortedMap<AssignedPartition, Integer> assigned(
-            GroupSnapshot classic, MemberSnapshot member, MetadataImage image) {
+            GroupSnapshot classic, MemberSnapshot member, PartitionResolver resolver) {
         ConsumerProtocolAssignment assignment = EmbeddedProtocol.assignment(member.assignment());
         if (assignment == null) {
             throw rejection(classic, "the assignment of member " + member.memberId() + " is malformed");
@@ -109,18 +115,46 @@ final class Migration {
                 classic,
                 "its assignor sends user data");
         SortedMap<AssignedPartition, Integer> assigned = new TreeMap<>();
-        assignment
-                .assignedPartitions()
-                .forEach(topic -> add(assigned, image.topic(topic.topic()), topic.partitions(), classic.generation()));
+        assignment.assignedPartitions().forEach(topic -> resolver.add(assigned, topic.topic(), topic.partitions()));
         return assigned;
     }
 
-    private static void add(
-            Map<AssignedPartition, Integer> partitions, @Nullable TopicInfo topic, List<Integer> indexes, int epoch) {
-        if (topic != null) {
-            indexes.stream()
-                    .filter(index -> topic.partition(index) != null)
-                    .forEach(index -> partitions.put(new AssignedPartition(topic.name(), topic.id(), index), epoch));
+    /**
+     * Adds topic ids to the partitions of classic members. It keeps those that the image lacks, because the group's leader may have had
+     * newer metadata than this node.
+     */
+    private static final class PartitionResolver {
+
+        private final GroupSnapshot classic;
+        private final MetadataImage image;
+        private int unknown;
+
+        PartitionResolver(GroupSnapshot classic, MetadataImage image) {
+            this.classic = classic;
+            this.image = image;
+        }
+
+        void add(Map<AssignedPartition, Integer> partitions, String name, List<Integer> indexes) {
+            if (TopicNames.problem(name) != null) {
+                return;
+            }
+            TopicInfo topic = image.topic(name);
+            for (int index : indexes) {
+                AssignedPartition partition = topic == null
+                        ? AssignedPartition.withoutTopicId(name, index)
+                        : new AssignedPartition(name, topic.id(), index);
+                unknown += exists(partition) ? 0 : 1;
+                require(
+                        unknown <= UNKNOWN_PARTITIONS_MAX,
+                        classic,
+                        "its members list more than " + UNKNOWN_PARTITIONS_MAX + " unknown partitions");
+                partitions.put(partition, classic.generation());
+            }
+        }
+
+        boolean exists(AssignedPartition partition) {
+            TopicInfo topic = image.topic(partition.name());
+            return topic != null && topic.partition(partition.index()) != null;
         }
     }
 

@@ -11,6 +11,7 @@ import io.rowlock.protocol.ErrorCode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,6 +40,9 @@ public final class EpochMembers {
     private final Map<String, Integer> subscribers = new HashMap<>();
     /** The number of members that hold each partition, as assigned or as revoking. */
     private final Map<AssignedPartition, Integer> holders = new HashMap<>();
+
+    /** A classic member knows no topic ids, so it consumes whichever topic has the name. The keys have no id. */
+    private final Map<AssignedPartition, Set<EpochMember>> classicHolders = new HashMap<>();
 
     private Set<String> topics = Set.of();
     private int lastNumber = -1;
@@ -96,7 +100,10 @@ public final class EpochMembers {
     }
 
     public boolean isHeldByOther(EpochMember member, AssignedPartition partition) {
-        return holders.getOrDefault(partition, 0) > (member.current().heldSince(partition) == null ? 0 : 1);
+        return holders.getOrDefault(partition, 0) > (member.current().heldSince(partition) == null ? 0 : 1)
+                || (classicMembers > 0
+                        && classicHolders.getOrDefault(withoutTopicId(partition), Set.of()).stream()
+                                .anyMatch(other -> other != member));
     }
 
     long bytes() {
@@ -173,8 +180,10 @@ public final class EpochMembers {
     void update(EpochMember member, CurrentAssignment next) {
         EpochMemberSnapshot old = member.snapshot();
         count(old.current(), -1);
+        indexClassicHolder(member, -1);
         member.set(new EpochMemberSnapshot(old.number(), old.metadata(), next, old.target()));
         count(next, 1);
+        indexClassicHolder(member, 1);
     }
 
     /** @param sign 1 to add the member to the indexes, or -1 to remove it */
@@ -188,6 +197,28 @@ public final class EpochMembers {
         metadata.subscription().allTopics().forEach(topic -> count(subscribers, topic, sign));
         classicMembers += metadata.isClassic() ? sign : 0;
         bytes += sign * bytes(metadata);
+        indexClassicHolder(member, sign);
+    }
+
+    private void indexClassicHolder(EpochMember member, int sign) {
+        if (!member.metadata().isClassic()) {
+            return;
+        }
+        Stream.concat(member.current().assigned().keySet().stream(), member.current().revoking().keySet().stream())
+                .map(EpochMembers::withoutTopicId)
+                .forEach(partition -> {
+                    Set<EpochMember> members = classicHolders.computeIfAbsent(partition, any -> new HashSet<>(2));
+                    if (sign > 0) {
+                        members.add(member);
+                    } else {
+                        members.remove(member);
+                    }
+                    classicHolders.remove(partition, Set.of());
+                });
+    }
+
+    private static AssignedPartition withoutTopicId(AssignedPartition partition) {
+        return AssignedPartition.withoutTopicId(partition.name(), partition.index());
     }
 
     private void refreshTopics() {

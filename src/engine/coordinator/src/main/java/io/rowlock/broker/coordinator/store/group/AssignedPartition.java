@@ -10,13 +10,20 @@ import java.util.UUID;
  * The unit of assignment in an epoch-based group: a topic partition, or a task of a streams group.
  *
  * @param name the topic's name, or the role and subtopology of a task. The SQL views show it
- * @param topicId tells a topic from an earlier one of the same name; zero for a task
+ * @param topicId tells a topic from an earlier one of the same name; zero for a task, and if only the name is known
  */
 public record AssignedPartition(String name, UUID topicId, int index) implements Comparable<AssignedPartition> {
 
     private static final Comparator<AssignedPartition> ORDER = Comparator.comparing(AssignedPartition::name)
             .thenComparing(AssignedPartition::topicId)
             .thenComparingInt(AssignedPartition::index);
+
+    private static final UUID NO_TOPIC_ID = new UUID(0, 0);
+
+    /** Returns the partition as the classic protocol identifies it. */
+    public static AssignedPartition withoutTopicId(String name, int index) {
+        return new AssignedPartition(name, NO_TOPIC_ID, index);
+    }
 
     @Override
     public int compareTo(AssignedPartition other) {
