@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.erasure.DeletionState;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.protocol.ApiKey;
@@ -22,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import java.util.regex.MatchResult;
@@ -34,6 +36,7 @@ import java.util.stream.Stream;
  */
 public final class ErasureSimulation extends SeededSimulation {
     static final int RULE = 17;
+    static final String REPEAT_TRIMS = "Repeat the latest trims of tiered topics";
 
     /** An operator who restores a disk brings its records back, and unsynced tombstones may be lost. */
     private static final Set<String> UNDOING_FAULTS = Set.of("older copy of a disk", "other durability");
@@ -74,6 +77,10 @@ public final class ErasureSimulation extends SeededSimulation {
         /** By the offset of a trim, the last time at which the cluster may have executed it. */
         private final NavigableMap<Long, Long> trimMillis = new TreeMap<>();
 
+        /** By trimmed value, whether the store and the leader's process may both have lost its trim. */
+        private final Map<String, BooleanSupplier> forgotten = new HashMap<>();
+
+        private boolean tiered;
         private int written;
 
         Run(long seed) {
@@ -85,6 +92,7 @@ public final class ErasureSimulation extends SeededSimulation {
 
         EventCounts run(Map<String, String> configs) throws IOException {
             start(with(configs, "file.delete.delay.ms", Integer.toString(random.nextInt(4_000))));
+            tiered = configs.equals(BackupSimulation.TIERED);
             String policy = configs.getOrDefault("cleanup.policy", "delete");
             // With all kinds at once, no round would end before the faults do.
             Faults faults = new Faults(
@@ -177,6 +185,8 @@ public final class ErasureSimulation extends SeededSimulation {
             List<String> values = List.copyOf(live.headMap(before).values());
             live.headMap(before).clear();
             trimMillis.put(before, Long.MAX_VALUE);
+            long sent = world.nowMillis();
+            SimNode leader = cluster.node(leaderId());
             client.ask(
                     leaderId(),
                     ApiKey.DELETE_RECORDS,
@@ -190,6 +200,12 @@ public final class ErasureSimulation extends SeededSimulation {
                                 && done.topics().get(0).partitions().get(0).errorCode() == 0) {
                             values.forEach(value ->
                                     deleted.put(value, new Deletion(DeletionState.TRIMS, world.clock.wallMillis())));
+                            long acknowledged = world.nowMillis();
+                            SimBrokerProcess run = leader.run();
+                            values.forEach(value -> forgotten.put(
+                                    value,
+                                    () -> world.restores.mayHaveLost(sent, acknowledged)
+                                            && (run == null || run.process().isDead())));
                         }
                     });
         }
@@ -235,11 +251,20 @@ public final class ErasureSimulation extends SeededSimulation {
                 if (deletion != null
                         && state != null
                         && deletion.atMillis() < reported.applyAsLong(state)
+                        && !isTrimReportedLost(value)
                         && !cluster.losses.anySince(0, Objects.requireNonNull(sentMillis.get(value)))) {
                     throw new ClientHistory.Violation(
                             RULE, name + " of " + place + " has " + value + " after " + deletion + " and " + state);
                 }
             }));
+        }
+
+        /** Simulated nodes have no metadata snapshot, like real ones that are killed before they write it. */
+        private boolean isTrimReportedLost(String value) {
+            return tiered
+                    && forgotten.getOrDefault(value, () -> false).getAsBoolean()
+                    && Loss.in(cluster.image()).stream()
+                            .anyMatch(loss -> loss.message().contains(REPEAT_TRIMS));
         }
 
         private static List<String> values(String content) {

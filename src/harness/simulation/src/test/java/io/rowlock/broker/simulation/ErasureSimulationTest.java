@@ -1,5 +1,7 @@
 package io.rowlock.broker.simulation;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Simulation;
@@ -19,6 +21,11 @@ class ErasureSimulationTest {
     @Simulation
     void nothingRemainsOfWhatWasDeletedBeforeTheReportedTime() throws InterruptedException {
         simulation.assertPasses(8, "final trims", "final tombstones");
+    }
+
+    @Test
+    void aTrimThatTheStoreAndAllNodesLoseIsReported() {
+        assertThatCode(() -> simulation.run(430224219000343L)).doesNotThrowAnyException();
     }
 
     @LongTier

@@ -11,6 +11,7 @@ import io.rowlock.broker.cluster.security.ClusterSecrets;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
+import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.store.TimelinePosition;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -120,7 +121,23 @@ final class EntryRestoreRules {
                 before.baseVersion(),
                 before.enforced() || enforced,
                 wins ? digest(next) : before.digest());
-        write(state, next, newer || nodeAuthenticates);
+        write(state, writesBack ? withKnownRows(next) : next, newer || nodeAuthenticates);
+    }
+
+    /**
+     * Adds what the node that started the timeline may not have known, such as trims and listed losses. The producer id floor and the
+     * feature levels must never fall, so they have their own rules.
+     */
+    private MetadataEntries withKnownRows(MetadataEntries entries) {
+        MetadataEntries merged = entries;
+        for (String kind : known.kinds()) {
+            if (EntryPolicy.of(kind) == EntryPolicy.RESTORED
+                    && !kind.equals(ProducerIdFloor.STORED.name())
+                    && !kind.equals(FeatureLevels.FINALIZED.name())) {
+                merged = merged.update(kind, known.rows(kind), Set.of());
+            }
+        }
+        return merged;
     }
 
     /** An image that is still in doubt from an earlier restore verifies nothing. */

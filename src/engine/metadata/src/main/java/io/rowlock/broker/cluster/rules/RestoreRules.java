@@ -149,7 +149,7 @@ public final class RestoreRules {
                                 "PostgreSQL " + (check.continues(seen) ? "may have" : "has")
                                         + " lost the commits after metadata version "
                                         + check.current().version() + ", and continues at version " + version
-                                        + ". Groups may have older offsets or none, transactions may be partial, and rows of its outbox may be lost or sent twice. Deleted topics may be back without their records. See docs/manage/postgresql-failover.md.")));
+                                        + ". Groups may have older offsets or none, transactions may be partial, and rows of its outbox may be lost or sent twice. Deleted topics may be back without their records. Repeat the latest trims of tiered topics, which may be undone. See docs/manage/postgresql-failover.md.")));
         reportReplaced(nameTaken);
         RecoveryLosses.onTimelineStarted(tx, stored);
         long assignmentsKnownUntil = knowsReplicas ? check.assignmentsKnownUntil(image) : 0;

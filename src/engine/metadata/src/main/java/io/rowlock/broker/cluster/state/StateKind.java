@@ -63,7 +63,11 @@ public enum StateKind {
             "tiered topics",
             Map.of("deleted-records", RESTORED, "manifest-adoption", RESTORED),
             kept(RESTORED_TOPIC),
-            kept(UPGRADE, LOST_COMMITS, REBUILD, FAILBACK, ADDED_PARTITIONS),
+            kept(UPGRADE, FAILBACK, ADDED_PARTITIONS),
+            kept(
+                    "Repeat the trims since the last manifest. They are undone if no running node or snapshot knows them.",
+                    LOST_COMMITS,
+                    REBUILD),
             reset("As for records.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
             kept("The copy has all records on disk until its promotion.", PROMOTION),
             rejected(
