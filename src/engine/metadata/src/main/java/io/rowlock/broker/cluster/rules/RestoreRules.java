@@ -42,6 +42,7 @@ public final class RestoreRules {
     private final boolean imageWins;
     private final Map<PartitionId, StoredPartition> stored;
     private final int epochsToSkip;
+    private final int lowestEpoch;
     private final Map<PartitionId, PartitionInfo> created = new LinkedHashMap<>();
     private final Set<UUID> reassigned = new HashSet<>();
 
@@ -56,6 +57,7 @@ public final class RestoreRules {
         this.imageWins = imageWins;
         this.stored = tx.read().allPartitions();
         this.epochsToSkip = check.epochsToSkip(seen, image);
+        this.lowestEpoch = check.lowestEpoch(seen, image);
     }
 
     /**
@@ -235,7 +237,7 @@ public final class RestoreRules {
         return new PartitionInfo(
                 p.index(),
                 PartitionInfo.NO_LEADER,
-                leaderEpoch + epochsToSkip + 1,
+                Math.max(lowestEpoch, leaderEpoch + epochsToSkip + 1),
                 Math.max(p.partitionEpoch(), placement.partitionEpoch()) + 1,
                 placement.replicas(),
                 List.of(),

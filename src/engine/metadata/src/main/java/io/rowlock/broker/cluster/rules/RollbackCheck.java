@@ -83,6 +83,20 @@ public record RollbackCheck(
      */
     public int epochsToSkip(TimelinePosition seen, MetadataImage image) {
         long unknown = seen.version() - Math.max(current.version(), image.version());
-        return (int) Math.min(Integer.MAX_VALUE / 4, Math.max(0, unknown)) + EPOCHS_MARGIN;
+        return epochsFor(unknown);
+    }
+
+    /**
+     * The lowest leader epoch of the new timeline. A lost timeline that the image lacks may have started from an older store than this
+     * one, and so have skipped an epoch for every version. Clients that saw its epochs would ignore lower ones.
+     */
+    public int lowestEpoch(TimelinePosition seen, MetadataImage image) {
+        boolean unknownTimeline =
+                !seen.timeline().equals(current.timeline()) && seen.version() - image.version() > MARGIN / 2;
+        return unknownTimeline ? epochsFor(seen.version()) : 0;
+    }
+
+    private static int epochsFor(long versions) {
+        return (int) Math.min(Integer.MAX_VALUE / 4, Math.max(0, versions)) + EPOCHS_MARGIN;
     }
 }

@@ -91,6 +91,28 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
     }
 
     @Test
+    void leaderEpochsRiseAfterTheRestoreOfAnAbandonedTimeline() {
+        Node one = join(1);
+        PartitionId id = one.create(1);
+        List<Runnable> oldest = List.of(backUp(), backUp(), backUp());
+        one.create(1);
+        one.look();
+        for (Runnable restore : oldest.subList(0, 2)) {
+            restore.run();
+            one.look();
+        }
+        Runnable abandoned = backUp();
+        oldest.get(2).run();
+        one.restart();
+        int seen = one.look(id).leaderEpoch();
+
+        abandoned.run();
+        one.restart();
+
+        assertThat(one.look(id).leaderEpoch()).isGreaterThan(seen);
+    }
+
+    @Test
     void aReaderOfTheOldTimelineGetsEverything() {
         Node one = join(1);
         one.create(1);

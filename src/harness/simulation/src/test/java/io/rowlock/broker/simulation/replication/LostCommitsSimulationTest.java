@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rowlock.broker.simulation.ClusterSimulation;
 import io.rowlock.broker.simulation.EventCounts;
@@ -13,6 +14,15 @@ import org.junit.jupiter.api.Test;
 class LostCommitsSimulationTest {
 
     private static final int SEEDS = 100;
+
+    @Test
+    void clientsContinueAfterTheRestoreOfAnAbandonedTimeline() {
+        try (QuietLog quiet = new QuietLog("io.rowlock")) {
+            assertThatCode(() ->
+                            ClusterSimulation.withLostCommits(430224219001228L).run())
+                    .doesNotThrowAnyException();
+        }
+    }
 
     @Test
     @Simulation
