@@ -96,10 +96,10 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         PartitionId id = one.create(1);
         List<Runnable> oldest = List.of(backUp(), backUp(), backUp());
         one.create(1);
-        one.look();
+        one.follow();
         for (Runnable restore : oldest.subList(0, 2)) {
             restore.run();
-            one.look();
+            one.follow();
         }
         Runnable abandoned = backUp();
         oldest.get(2).run();
