@@ -3,7 +3,6 @@ package io.rowlock.broker.group.streams;
 import io.rowlock.broker.coordinator.store.group.AssignedPartition;
 import java.util.Collection;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.BiFunction;
 
 /** The role in which a member holds a task. A task in a role is the unit of assignment, with a name such as {@code active:0}. */
@@ -13,8 +12,6 @@ public enum TaskRole {
     /** The sticky assignor never assigns this role. */
     WARMUP("warmup:");
 
-    private static final UUID NO_TOPIC = new UUID(0, 0);
-
     private final String prefix;
 
     TaskRole(String prefix) {
@@ -22,7 +19,7 @@ public enum TaskRole {
     }
 
     AssignedPartition of(Task task) {
-        return new AssignedPartition(prefix + task.subtopology(), NO_TOPIC, task.partition());
+        return AssignedPartition.withoutTopicId(prefix + task.subtopology(), task.partition());
     }
 
     /** Returns the unit of the same task in this role. */

@@ -20,7 +20,7 @@ public record AssignedPartition(String name, UUID topicId, int index) implements
 
     private static final UUID NO_TOPIC_ID = new UUID(0, 0);
 
-    /** Returns the partition as the classic protocol identifies it. */
+    /** Returns a task, or a partition as the classic protocol identifies it. */
     public static AssignedPartition withoutTopicId(String name, int index) {
         return new AssignedPartition(name, NO_TOPIC_ID, index);
     }
