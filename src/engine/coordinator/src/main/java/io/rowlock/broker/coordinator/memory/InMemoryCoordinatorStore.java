@@ -333,6 +333,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
             return OffsetCopy.Outcome.COMMITTED_LOCALLY;
         }
         if (copy.offsets().stream()
+                .filter(commit -> topics.contains(commit.key().topicId()))
                 .map(commit -> stored.get(commit.key()))
                 .anyMatch(before -> before != null && before.wasReadAfter(copy.readAtMillis()))) {
             return OffsetCopy.Outcome.STALE;

@@ -55,6 +55,19 @@ public interface CopiedOffsetContract extends GroupStoreFixture {
     }
 
     @Test
+    default void theOffsetOfADeletedTopicMakesNoCopyStale() {
+        UUID topic = topic("t");
+        UUID deleted = topic("deleted");
+        Map<Integer, Long> held = held();
+        store(held, copy(20, commit("g", deleted, 0, 9)));
+        Wait.result(metadata().deleteTopics(List.of(deleted)));
+
+        assertThat(store(held, copy(19, commit("g", deleted, 0, 7), commit("g", topic, 0, 7))))
+                .containsExactly(STORED);
+        assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
+    }
+
+    @Test
     default void aLocalCommitStopsTheCopiesThatIncludeItsTopic() {
         UUID topic = topic("t");
         UUID other = topic("other");
