@@ -90,6 +90,7 @@ record RestorePlan(Backup backup, RestoreOptions options) {
                 .collect(Collectors.toMap(
                         TopicInfo::id,
                         topic -> new Divergence(
+                                topic.name(),
                                 topic.id(),
                                 nowMillis,
                                 topic.partitions().stream()

@@ -1,6 +1,7 @@
 package io.rowlock.node.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.cluster.state.ClusterEvent;
@@ -49,6 +50,15 @@ class EventPairsSimulationTest {
                 },
                 passed::add);
         assertThat(passed).hasSizeGreaterThanOrEqualTo(seeds.includeTheFixedOnes() ? count * count : 1);
+    }
+
+    /** In this seed, the topic of the SQL position is re-created before its restore. */
+    @Test
+    @SafetyTier
+    void aTopicRestoreInARestoredClusterBooksNothingTwice() {
+        assertThatNoException()
+                .isThrownBy(() -> new SimulatedBackups()
+                        .accept(List.of("RESTORE", "RESTORED_TOPIC", "RECREATED_TOPIC"), 461381313000076L));
     }
 
     @SafetyTier

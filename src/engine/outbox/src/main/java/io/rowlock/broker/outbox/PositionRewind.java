@@ -43,6 +43,7 @@ final class PositionRewind {
     private final Executor thread;
     private long checkedVersion = -1;
     private Map<String, List<Divergence>> applied = Map.of();
+    private Map<String, Divergence> lastRestore = Map.of();
 
     PositionRewind(String name, OutboxSource source, RelayEnvironment environment, Executor thread) {
         this.name = name;
@@ -59,6 +60,7 @@ final class PositionRewind {
         Map<String, List<Divergence>> before = applied;
         checkedVersion = image.version();
         applied = Divergence.in(image);
+        lastRestore = Divergence.ofLastRestore(image);
         return applied.equals(before) ? CompletableFuture.completedFuture(null) : rewindAfter(null);
     }
 
@@ -77,11 +79,13 @@ final class PositionRewind {
         Map<ConsumerPosition, Long> lowered = new LinkedHashMap<>();
         Set<ConsumerPosition> doubtful = new LinkedHashSet<>();
         for (ConsumerPosition position : positions) {
+            long writtenMillis = now - position.age().toMillis();
             for (Divergence divergence : applied.getOrDefault(position.topic(), List.of())) {
-                if (!mayHavePassed(position, divergence)) {
+                if (!mayHavePassed(position, divergence)
+                        || isValidInDeletedTopic(position, writtenMillis, divergence)) {
                     continue;
                 }
-                if (now - position.age().toMillis() < divergence.atMillis()
+                if (writtenMillis < divergence.atMillis()
                         || divergence.follows(position.partition(), position.leaderEpoch())) {
                     lowered.merge(position, divergence.end(position.partition()), Math::min);
                 } else if (position.leaderEpoch() < 0 && now - divergence.atMillis() < OVERLAP_MILLIS) {
@@ -113,6 +117,18 @@ final class PositionRewind {
         return (position.topicId() == null || divergence.formerTopicId().equals(position.topicId()))
                 && position.nextOffset() > divergence.end(position.partition())
                 && divergence.mayFollow(position.partition(), position.leaderEpoch());
+    }
+
+    /**
+     * Whether the topic was re-created after the last restore, which lost nothing below the position. A restore of the deleted topic
+     * needs that position.
+     */
+    private boolean isValidInDeletedTopic(ConsumerPosition position, long writtenMillis, Divergence divergence) {
+        Divergence deleted = lastRestore.get(position.topic());
+        return deleted != null
+                && divergence.atMillis() == deleted.atMillis()
+                && !divergence.formerTopicId().equals(deleted.formerTopicId())
+                && (writtenMillis >= deleted.atMillis() || position.nextOffset() <= deleted.end(position.partition()));
     }
 
     /** The position itself if this node does not know the partition. */

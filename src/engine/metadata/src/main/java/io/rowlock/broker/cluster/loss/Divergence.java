@@ -19,18 +19,20 @@ import java.util.stream.Stream;
  * The point at which a restore or a failover has continued a topic without its last records. New records take the lost offsets, so a
  * position that an application has stored before that time belongs to the former history.
  *
+ * @param topic the topic's name
  * @param formerTopicId the topic's id in the former history
  * @param atMillis no record of the new history is older
  * @param ends by partition, the end of what both histories share. A later partition shares nothing
  * @param firstEpochs by partition, a leader epoch between those of the two histories. Empty after a failover, whose epochs are unrelated
  */
-public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, List<Integer> firstEpochs) {
+public record Divergence(String topic, UUID formerTopicId, long atMillis, List<Long> ends, List<Integer> firstEpochs) {
 
-    /** By topic id: {@code [topic id, time] -> [ends, first epochs]}, both separated by commas. {@code v_restored_topics} reads it too. */
+    /** By topic id: {@code [topic id, time] -> [ends, first epochs, name]}, with commas in the lists. {@code v_restored_topics} reads it too. */
     public static final EntryKind<Map<UUID, List<Divergence>>> RESTORED = new EntryKind<>(
             "restored-topic",
             rows -> rows.entrySet().stream()
                     .map(row -> new Divergence(
+                            row.getValue().size() > 2 ? row.getValue().get(2) : "",
                             UUID.fromString(row.getKey().get(0)),
                             Long.parseLong(row.getKey().get(1)),
                             Stream.of(row.getValue().get(0).split(","))
@@ -64,28 +66,41 @@ public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, Lis
         return image.entries().get(RESTORED).getOrDefault(topicId, List.of());
     }
 
+    /** The topics of the last restore by name, including those that were deleted since. */
+    public static Map<String, Divergence> ofLastRestore(MetadataImage image) {
+        long restoredAt = lastRestoreMillis(image);
+        Map<String, Divergence> byName = new HashMap<>();
+        restores(image).filter(each -> each.atMillis == restoredAt).forEach(each -> byName.put(each.topic, each));
+        return byName;
+    }
+
+    private static long lastRestoreMillis(MetadataImage image) {
+        return restores(image).mapToLong(Divergence::atMillis).max().orElse(-1);
+    }
+
+    private static Stream<Divergence> restores(MetadataImage image) {
+        return image.entries().get(RESTORED).values().stream().flatMap(List::stream);
+    }
+
     /** By topic name. A topic that was created after a restore shares nothing with a former one of its name. */
     public static Map<String, List<Divergence>> in(MetadataImage image) {
-        long restoredAt = image.entries().get(RESTORED).values().stream()
-                .flatMap(List::stream)
-                .mapToLong(Divergence::atMillis)
-                .max()
-                .orElse(-1);
+        long restoredAt = lastRestoreMillis(image);
         Map<String, List<Divergence>> all = new HashMap<>();
         for (TopicInfo topic : image.topics()) {
             List<Divergence> own = new ArrayList<>(restoresOf(image, topic.id()));
             RestoredTopic restored = RestoredTopic.of(topic.configs());
             if (restored != null) {
-                own.add(restored.divergence());
+                own.add(restored.divergence(topic.name()));
             }
             LinkedTopic link = LinkedTopic.of(topic.configs());
             long failedOverAt = LinkedTopic.failoverMillis(topic.configs());
             if (link != null && link.state().isFinal() && failedOverAt >= 0) {
                 // A position has the local id if a restore has undone an earlier promotion.
                 Stream.of(link.sourceTopicId(), topic.id())
-                        .forEach(id -> own.add(new Divergence(id, failedOverAt, link.copiedEnds(), List.of())));
+                        .forEach(id ->
+                                own.add(new Divergence(topic.name(), id, failedOverAt, link.copiedEnds(), List.of())));
             } else if (link == null && own.isEmpty() && restoredAt >= 0) {
-                own.add(new Divergence(topic.id(), restoredAt, List.of(), List.of()));
+                own.add(new Divergence(topic.name(), topic.id(), restoredAt, List.of(), List.of()));
             }
             if (!own.isEmpty()) {
                 all.put(topic.name(), own);
@@ -101,7 +116,7 @@ public record Divergence(UUID formerTopicId, long atMillis, List<Long> ends, Lis
                 byTopic.values().stream()
                         .collect(Collectors.toMap(
                                 each -> List.of(each.formerTopicId.toString(), Long.toString(each.atMillis)),
-                                each -> List.of(join(each.ends), join(each.firstEpochs)))),
+                                each -> List.of(join(each.ends), join(each.firstEpochs), each.topic))),
                 Set.of());
     }
 

@@ -49,7 +49,7 @@ public record RestoredTopic(UUID formerId, long atMillis, long manifest, int fir
         return partition < ends.size() ? ends.get(partition) : 0;
     }
 
-    Divergence divergence() {
-        return new Divergence(formerId, atMillis, ends, Collections.nCopies(ends.size(), firstEpoch));
+    Divergence divergence(String topic) {
+        return new Divergence(topic, formerId, atMillis, ends, Collections.nCopies(ends.size(), firstEpoch));
     }
 }
