@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * The point at which a restore or a failover has continued a topic without its last records. New records take the lost offsets, so a
  * position that an application has stored before that time belongs to the former history.
  *
- * @param topic the topic's name
+ * @param topic the topic's name, or empty if the stored entry has none
  * @param formerTopicId the topic's id in the former history
  * @param atMillis no record of the new history is older
  * @param ends by partition, the end of what both histories share. A later partition shares nothing
