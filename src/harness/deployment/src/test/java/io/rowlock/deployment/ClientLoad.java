@@ -101,7 +101,9 @@ final class ClientLoad implements AutoCloseable {
                         new ProducerRecord<>(topic, (int) (n % PARTITIONS), null, value), (metadata, failure) -> {
                             if (failure == null) {
                                 slowestAckNanos.accumulateAndGet(System.nanoTime() - sent, Math::max);
-                                acknowledged.put(metadata.toString(), number);
+                                if (acknowledged.put(metadata.toString(), number) != null) {
+                                    failures.add(new AssertionError("Two records were acknowledged at " + metadata));
+                                }
                             } else {
                                 failures.add(failure);
                             }

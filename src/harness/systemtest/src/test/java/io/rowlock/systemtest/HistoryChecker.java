@@ -72,6 +72,9 @@ public final class HistoryChecker {
         acknowledgements++;
         Sent sent = new Sent(producer, number);
         Sent other = of(acknowledged, partition).put(offset, sent);
+        if (other != null && !other.equals(sent)) {
+            violated(Violation.LOST, partition + " at " + offset + ": " + other + " or " + sent);
+        }
         if (other != null) {
             violated(
                     Violation.INCONSISTENT,

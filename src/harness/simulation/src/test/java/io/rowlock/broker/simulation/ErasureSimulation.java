@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,9 @@ public final class ErasureSimulation extends SeededSimulation {
 
     private record Deletion(String scope, long atMillis) {}
 
+    /** Two values that were acknowledged at one offset, so that one of them is lost. */
+    private record Reuse(long offset, List<String> values) {}
+
     private static final class Run extends BackupScenarios {
         private static final int FAULT_STEPS = 120;
         private static final int CALM_STEPS_MAX = 400;
@@ -70,6 +74,7 @@ public final class ErasureSimulation extends SeededSimulation {
         /** The acknowledged values that no request has tried to delete, by offset. */
         private final NavigableMap<Long, String> live = new TreeMap<>();
 
+        private final List<Reuse> reuses = new ArrayList<>();
         private final Map<String, Deletion> deleted = new HashMap<>();
         private Map<String, DeletionState> states = Map.of();
         private final Map<String, Long> sentMillis = new HashMap<>();
@@ -112,6 +117,7 @@ public final class ErasureSimulation extends SeededSimulation {
             }
             faults.end();
             awaitFinal(policy.contains("compact") ? 3 : 2);
+            assertThat(reuses).allMatch(this::isExcused, "follows a reported loss");
             live.entrySet().removeIf(each -> mayBeGone(each.getKey(), each.getValue()));
             assertThat(values(keys(local()).toString())).as("in the log").containsAll(live.values());
             assertThat(values(keys(backup()).toString())).as("in the backup").containsAll(live.values());
@@ -121,6 +127,12 @@ public final class ErasureSimulation extends SeededSimulation {
                                 each.scope().equals(DeletionState.TRIMS) ? "final trims" : "final tombstones"));
             }
             return world.events;
+        }
+
+        private boolean isExcused(Reuse reuse) {
+            return reuse.values().stream()
+                    .anyMatch(value -> cluster.losses.excuses(
+                            0, Objects.requireNonNull(sentMillis.get(value)), reuse.offset(), value));
         }
 
         /** After an unclean election, a trim at an offset of the former history also deletes the new records that exist by then. */
@@ -161,7 +173,14 @@ public final class ErasureSimulation extends SeededSimulation {
             values.forEach(
                     value -> batch.add(world.clock.wallMillis(), keyOf(value), value.getBytes(StandardCharsets.UTF_8)));
             values.forEach(value -> sentMillis.put(value, world.nowMillis()));
-            append(batch, offset -> values.forEach(value -> live.put(offset + values.indexOf(value), value)));
+            append(batch, offset -> values.forEach(value -> onAcknowledged(offset + values.indexOf(value), value)));
+        }
+
+        private void onAcknowledged(long offset, String value) {
+            String other = live.put(offset, value);
+            if (other != null) {
+                reuses.add(new Reuse(offset, List.of(other, value)));
+            }
         }
 
         private static byte[] keyOf(String value) {

@@ -35,7 +35,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -59,8 +58,8 @@ final class RestoringOperator {
     private final SimClient producer;
     private final SimClient admin;
 
-    /** By topic id, the acknowledged records by offset. */
-    private final Map<UUID, NavigableMap<Long, String>> acknowledged = new HashMap<>();
+    /** By topic id, the offset of each acknowledged record. After a loss, two records may have the same one. */
+    private final Map<UUID, Map<String, Long>> acknowledged = new HashMap<>();
 
     /** By the id of a restored topic, its origin, and whether the restore claimed to be complete. */
     private final Map<UUID, RestoredTopic> origins = new HashMap<>();
@@ -176,7 +175,7 @@ final class RestoringOperator {
                 .setTopicData(List.of(new TopicProduceData()
                         .setTopicId(topic.id())
                         .setPartitionData(List.of(new PartitionProduceData().setRecords(records)))));
-        Map<Long, String> ofTopic = acknowledged.computeIfAbsent(topic.id(), id -> new TreeMap<>());
+        Map<String, Long> ofTopic = acknowledged.computeIfAbsent(topic.id(), id -> new TreeMap<>());
         producer.ask(Math.max(1, topic.partitions().get(0).leader()), ApiKey.PRODUCE, 13, request, response -> {
             var result = response == null
                     ? null
@@ -186,7 +185,7 @@ final class RestoringOperator {
                             .partitionResponses()
                             .get(0);
             if (result != null && result.errorCode() == 0) {
-                ofTopic.put(result.baseOffset(), key + "=null");
+                ofTopic.put(key + "=null", result.baseOffset());
             }
         });
     }
@@ -254,10 +253,10 @@ final class RestoringOperator {
         cluster.batches(new PartitionId(topic.id(), 0), leaders(topic).get(0).leaderLog())
                 .forEach(batch -> found.put(
                         batch.baseOffset(), BackupScenarios.keys(List.of(batch)).get(0)));
-        Map<Long, String> required = revived.contains(topic.id())
+        Map<String, Long> required = revived.contains(topic.id())
                 ? acknowledged.getOrDefault(topic.id(), new TreeMap<>())
                 : expected(topic.id());
-        required.forEach((offset, record) -> {
+        required.forEach((record, offset) -> {
             if (!record.equals(found.get(offset))) {
                 throw BackupInvariants.violation(
                         "offset " + offset + " has " + found.get(offset) + " instead of " + record + " in " + topic);
@@ -266,15 +265,16 @@ final class RestoringOperator {
         });
     }
 
-    private NavigableMap<Long, String> expected(UUID id) {
-        NavigableMap<Long, String> records = new TreeMap<>();
+    private Map<String, Long> expected(UUID id) {
+        Map<String, Long> records = new TreeMap<>();
         if (revived.contains(id)) {
             return records;
         }
         RestoredTopic origin = origins.get(id);
         if (origin != null) {
             records.putAll(expected(origin.formerId()));
-            Map<Long, String> lost = records.tailMap(origin.end(0));
+            Map<String, Long> lost = new TreeMap<>(records);
+            lost.values().removeIf(offset -> offset < origin.end(0));
             if (claimedComplete.contains(id) && !lost.isEmpty()) {
                 throw BackupInvariants.violation("the complete restore " + origin + " lacks " + lost);
             }
@@ -282,7 +282,7 @@ final class RestoringOperator {
                 throw new ClientHistory.Violation(
                         17, "the restore " + origin + " lacks " + lost + ", but the losses are " + losses);
             }
-            lost.clear();
+            records.keySet().removeAll(lost.keySet());
         }
         records.putAll(acknowledged.getOrDefault(id, new TreeMap<>()));
         return records;

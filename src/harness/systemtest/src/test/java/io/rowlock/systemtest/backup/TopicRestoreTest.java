@@ -46,7 +46,9 @@ class TopicRestoreTest {
                     "false",
                     "rowlock.broker.offsets.retention.check.interval.ms",
                     "1000"));
-    private final Map<Long, Integer> acknowledged = new ConcurrentHashMap<>();
+
+    /** The offset of each record, by its number. */
+    private final Map<Integer, Long> acknowledged = new ConcurrentHashMap<>();
 
     @Test
     void groupsContinueAtTheirNextRecordAfterADeletionUnderLoad() throws Exception {
@@ -81,8 +83,7 @@ class TopicRestoreTest {
             }
             assertThat(Clients.readAll(node, List.of(orders), Map.of()).stream()
                             .collect(Collectors.toMap(
-                                    ConsumerRecord::offset,
-                                    record -> ByteBuffer.wrap(record.value()).getInt())))
+                                    record -> ByteBuffer.wrap(record.value()).getInt(), ConsumerRecord::offset)))
                     .containsAllEntriesOf(acknowledged);
             assertGroupsContinue(orders);
         }
@@ -118,7 +119,7 @@ class TopicRestoreTest {
                             ByteBuffer.allocate(Integer.BYTES).putInt(number).array()),
                     (result, failure) -> {
                         if (failure == null) {
-                            acknowledged.put(result.offset(), number);
+                            acknowledged.put(number, result.offset());
                         }
                     });
         }

@@ -60,6 +60,13 @@ class HistoryCheckerTest {
     }
 
     @Test
+    void replacedByAnotherAcknowledgedRecord() {
+        checker.acknowledged(2, 0, P, 13);
+        checker.inLog(P, 13, 2, 0);
+        assertFound(false, Violation.LOST, Violation.INCONSISTENT);
+    }
+
+    @Test
     void duplicated() {
         end();
         checker.inLog(P, 14, 1, 2);

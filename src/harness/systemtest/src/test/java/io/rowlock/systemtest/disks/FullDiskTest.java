@@ -47,8 +47,8 @@ class FullDiskTest {
     private static final int RECORD_BYTES = 50_000;
 
     private final byte[] noise = new byte[1 << 20];
-    /** By topic: the acknowledged offsets and their records. */
-    private final Map<String, Map<Long, Integer>> acknowledged = new HashMap<>();
+    /** By topic: the acknowledged offsets and their records. After a loss, an offset may occur twice. */
+    private final Map<String, List<Map.Entry<Long, Integer>>> acknowledged = new HashMap<>();
 
     @ParameterizedTest
     @EnumSource(SmallDisk.Kind.class)
@@ -137,8 +137,8 @@ class FullDiskTest {
     private void note(RecordMetadata metadata, int number) {
         synchronized (acknowledged) {
             acknowledged
-                    .computeIfAbsent(metadata.topic(), topic -> new HashMap<>())
-                    .put(metadata.offset(), number);
+                    .computeIfAbsent(metadata.topic(), topic -> new ArrayList<>())
+                    .add(Map.entry(metadata.offset(), number));
         }
     }
 
@@ -204,7 +204,7 @@ class FullDiskTest {
     }
 
     private void assertEverythingIsThere(RowlockProcess server) {
-        for (Map.Entry<String, Map<Long, Integer>> topic : acknowledged.entrySet()) {
+        for (var topic : acknowledged.entrySet()) {
             List<ConsumerRecord<byte[], byte[]>> found =
                     Clients.readAll(server, List.of(new TopicPartition(topic.getKey(), 0)), Map.of());
             Map<Long, Integer> numbers = new HashMap<>();
@@ -215,7 +215,10 @@ class FullDiskTest {
                         .isEqualTo(record(topic.getKey(), number).value());
                 numbers.put(record.offset(), number);
             }
-            assertThat(numbers).as(topic.getKey()).containsAllEntriesOf(topic.getValue());
+            assertThat(topic.getValue())
+                    .as(topic.getKey())
+                    .doesNotHaveDuplicates()
+                    .allMatch(numbers.entrySet()::contains, "is in the log");
         }
     }
 

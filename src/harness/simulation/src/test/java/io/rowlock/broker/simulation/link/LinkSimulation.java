@@ -253,7 +253,7 @@ public final class LinkSimulation extends SeededSimulation {
             Map<Long, String> local = new HashMap<>();
             copy.local().forEach(batch -> Records.forEach(batch, local::put));
             SimLinkProducer producer = producers.get(index);
-            producer.acknowledged.forEach((offset, value) -> {
+            producer.acknowledged.forEach((value, offset) -> {
                 long sentMillis = Objects.requireNonNull(producer.firstSentMillis.get(value));
                 if (!value.equals(local.get(offset)) && !cluster.losses.excuses(index, sentMillis, offset, value)) {
                     throw LinkInvariants.violation("partition " + index + " has acknowledged " + value + " at " + offset

@@ -25,8 +25,8 @@ final class SimLinkProducer {
     private static final int PAUSE_MILLIS_MAX = 1_000;
     private static final int TIMEOUT_MILLIS = 2_000;
 
-    /** The values by their offsets. */
-    final Map<Long, String> acknowledged = new TreeMap<>();
+    /** The offset of each value. After a loss, two values may have the same one. */
+    final Map<String, Long> acknowledged = new TreeMap<>();
 
     final Map<String, Long> firstSentMillis = new HashMap<>();
 
@@ -66,7 +66,7 @@ final class SimLinkProducer {
                 var result = response.responses().get(0).partitionResponses().get(0);
                 world.events.count("produce: " + ErrorCode.forCode(result.errorCode()));
                 if (result.errorCode() == 0) {
-                    acknowledged.put(result.baseOffset(), value);
+                    acknowledged.put(value, result.baseOffset());
                 }
             }
             produce();
