@@ -136,6 +136,11 @@ public final class LogView implements RetentionPolicy.Segments {
         return epochs.epochOf(offset);
     }
 
+    /** Where the first leader epoch after {@code offset} begins, or the log end offset. */
+    public long nextEpochStartOffset(long offset) {
+        return Math.min(epochs.nextStartOffset(offset), logEndOffset);
+    }
+
     /**
      * The end offset of {@code epoch}, or of the largest epoch below it (KIP-101, KIP-320). Unknown for an epoch above
      * the log's latest.

@@ -45,6 +45,13 @@ public final class LeaderEpochs {
         return floor < 0 ? -1 : epochs[floor];
     }
 
+    /** Where the first epoch after {@code offset} begins, or {@link Long#MAX_VALUE}. */
+    public long nextStartOffset(long offset) {
+        int entry = Arrays.binarySearch(starts, offset);
+        int next = entry >= 0 ? entry + 1 : -entry - 1;
+        return next < starts.length ? starts[next] : Long.MAX_VALUE;
+    }
+
     /**
      * Returns a copy in which {@code epoch} begins at {@code start}. The epoch must not be below the latest one. A
      * known epoch keeps its earlier start. Epochs that begin at or after {@code start} have no records and are

@@ -36,6 +36,15 @@ class LeaderEpochsTest {
     }
 
     @Test
+    void findsTheNextEpochAlsoFromBeforeTheFirst() {
+        assertThat(epochs.nextStartOffset(0)).isEqualTo(10);
+        assertThat(epochs.nextStartOffset(10)).isEqualTo(20);
+        assertThat(epochs.nextStartOffset(19)).isEqualTo(20);
+        assertThat(epochs.nextStartOffset(30)).isEqualTo(Long.MAX_VALUE);
+        assertThat(LeaderEpochs.NONE.nextStartOffset(0)).isEqualTo(Long.MAX_VALUE);
+    }
+
+    @Test
     void assignsOnlyForward() {
         assertThat(epochs.assign(6, 31)).isSameAs(epochs);
         assertThat(epochs.assign(6, 30)).isSameAs(epochs);

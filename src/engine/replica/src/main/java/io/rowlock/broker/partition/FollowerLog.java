@@ -149,7 +149,8 @@ public final class FollowerLog {
         long offset = highWatermark;
         while (offset < log.endOffset()) {
             int epoch = log.epochOf(offset);
-            offset = Math.max(offset + 1, log.epochEnd(epoch).endOffset());
+            // A linked topic may have billions of unused offsets before its first epoch.
+            offset = log.nextEpochStartOffset(offset);
             epochEnds.put(epoch, offset);
         }
         return new ReplicaReport(

@@ -102,6 +102,11 @@ public final class LogSnapshot {
         return view.epochOf(offset);
     }
 
+    /** Where the first leader epoch after {@code offset} begins, or the log end offset. */
+    public long nextEpochStartOffset(long offset) {
+        return view.nextEpochStartOffset(offset);
+    }
+
     /**
      * The leader epoch of the last record, even if that record is below the log start offset; -1 if there never was
      * one.

@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rowlock.broker.simulation.SeededSimulation;
 import io.rowlock.testkit.Mutant.Change;
@@ -9,6 +10,7 @@ import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,6 +44,12 @@ class LinkSimulationTest {
     @Test
     void aSeedIsOneHistory() {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
+    }
+
+    @Test
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aPartitionRecoversWithALargeGapBeforeItsFirstEpoch() {
+        assertThatCode(() -> simulation.run(181630434000111L)).doesNotThrowAnyException();
     }
 
     @SafetyTier
