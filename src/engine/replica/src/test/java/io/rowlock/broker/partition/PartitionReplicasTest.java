@@ -15,6 +15,7 @@ import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
+import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
 import io.rowlock.broker.partition.fetch.FetchPosition;
@@ -45,6 +46,7 @@ import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Replication of one partition, step by step, from the leader's and the follower's side. */
 class PartitionReplicasTest {
@@ -87,7 +89,7 @@ class PartitionReplicasTest {
         return Objects.requireNonNull(append.outcome).error();
     }
 
-    private FollowResult get(CompletionStage<FollowResult> stage) {
+    private <T> T get(CompletionStage<T> stage) {
         sim.owner.runAll();
         sim.syncAll();
         assertThat(stage.toCompletableFuture()).isCompleted();
@@ -435,6 +437,18 @@ class PartitionReplicasTest {
         assertThat(follower.view().highWatermark()).as("within what it has").isEqualTo(10);
         assertThat(get(fromLeader(follower, 3, sent(10, 3, 1), 99, 0))).isInstanceOf(FollowResult.NotFollowing.class);
         assertThat(get(follower.followerLog().position(5))).isInstanceOf(FollowResult.NotFollowing.class);
+    }
+
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aRecoveryReportSkipsTheGapBeforeTheFirstEpoch() {
+        long first = 1L << 60;
+        Partition follower = assign(led(2, 4, 1, NODE, 2));
+        get(fromLeader(follower, 4, Unpooled.copiedBuffer(sent(first, 3, 2), sent(first + 2, 4, 1)), 0, 0));
+        assign(led(-1, 5, 2, NODE, 2));
+        assertThat(get(follower.followerLog().recoveryReport(5)))
+                .extracting(ReplicaReport::epochEnds)
+                .isEqualTo(Map.of(-1, first, 3, first + 2, 4, first + 3));
     }
 
     @Test
