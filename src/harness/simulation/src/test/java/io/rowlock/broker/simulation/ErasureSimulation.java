@@ -117,7 +117,7 @@ public final class ErasureSimulation extends SeededSimulation {
             }
             faults.end();
             awaitFinal(policy.contains("compact") ? 3 : 2);
-            assertThat(reuses).allMatch(this::isExcused, "follows a reported loss");
+            reuses.forEach(this::requireReportedLoss);
             live.entrySet().removeIf(each -> mayBeGone(each.getKey(), each.getValue()));
             assertThat(values(keys(local()).toString())).as("in the log").containsAll(live.values());
             assertThat(values(keys(backup()).toString())).as("in the backup").containsAll(live.values());
@@ -129,10 +129,12 @@ public final class ErasureSimulation extends SeededSimulation {
             return world.events;
         }
 
-        private boolean isExcused(Reuse reuse) {
-            return reuse.values().stream()
-                    .anyMatch(value -> cluster.losses.excuses(
-                            0, Objects.requireNonNull(sentMillis.get(value)), reuse.offset(), value));
+        private void requireReportedLoss(Reuse reuse) {
+            if (reuse.values().stream()
+                    .noneMatch(value -> cluster.losses.excuses(
+                            0, Objects.requireNonNull(sentMillis.get(value)), reuse.offset(), value))) {
+                throw new ClientHistory.Violation(RULE, "no reported loss explains " + reuse);
+            }
         }
 
         /** After an unclean election, a trim at an offset of the former history also deletes the new records that exist by then. */

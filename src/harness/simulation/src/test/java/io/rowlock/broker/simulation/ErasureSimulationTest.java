@@ -6,6 +6,7 @@ import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
 import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,12 @@ class ErasureSimulationTest {
     @Test
     void aTrimThatTheStoreAndAllNodesLoseIsReported() {
         assertThatCode(() -> simulation.run(430224219000343L)).doesNotThrowAnyException();
+    }
+
+    @Test
+    @SafetyTier
+    void findsAReplacedRecord() throws Exception {
+        simulation.assertFindsAReplacedRecord(ErasureSimulation.RULE, 21);
     }
 
     @LongTier

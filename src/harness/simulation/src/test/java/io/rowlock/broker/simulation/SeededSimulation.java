@@ -48,6 +48,13 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
         assertFinds(bug, "io.rowlock.broker", change, rule, firstSeed);
     }
 
+    /** Checks that the simulation notices a lost record whose offset the next leader has acknowledged again. */
+    public final void assertFindsAReplacedRecord(int rule, long firstSeed) throws Exception {
+        Change change = new Change(
+                "partition.LeaderRole", "acknowledge(localEnd, highWatermark,", "acknowledge(localEnd, localEnd,");
+        assertFinds("acks=all does not wait for the followers", change, rule, firstSeed);
+    }
+
     /** @param packageName has the changed class, and all classes that must see it */
     @SuppressWarnings("unchecked") // The mutant is a SeededSimulation.
     public final void assertFinds(String bug, String packageName, Change change, int rule, long firstSeed)

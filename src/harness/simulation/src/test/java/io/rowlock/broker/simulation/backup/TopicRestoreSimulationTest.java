@@ -27,6 +27,12 @@ class TopicRestoreSimulationTest {
         simulation.assertPasses(20, "restored topics", "complete restores", "incomplete restores", "verified records");
     }
 
+    @Test
+    @SafetyTier
+    void findsAReplacedRecord() throws Exception {
+        simulation.assertFindsAReplacedRecord(BackupInvariants.RULE, 85);
+    }
+
     @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """

@@ -52,6 +52,12 @@ class LinkSimulationTest {
         assertThatCode(() -> simulation.run(181630434000111L)).doesNotThrowAnyException();
     }
 
+    @Test
+    @SafetyTier
+    void findsAReplacedRecord() throws Exception {
+        simulation.assertFindsAReplacedRecord(LinkInvariants.RULE, 6);
+    }
+
     @SafetyTier
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
