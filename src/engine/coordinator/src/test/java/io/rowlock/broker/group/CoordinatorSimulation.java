@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -78,7 +78,6 @@ final class CoordinatorSimulation {
     private final Map<ErrorCode, Integer> answers = new EnumMap<>(ErrorCode.class);
     private int disturbed = 100;
     private List<Integer> before = List.of();
-    private List<Integer> beforeThat = List.of();
     private int moves;
 
     CoordinatorSimulation(long seed) {
@@ -175,17 +174,8 @@ final class CoordinatorSimulation {
         any.elapse(time);
     }
 
-    /** A group with members can be unknown only to a node that has lost the slot without noticing. */
-    private void checkOutdated(CoordinatorFixture node, String group) {
-        int slot = CoordinatorSlots.of(group);
-        if (before.get(slot) == node.nodeId && beforeThat.get(slot) == node.nodeId) {
-            throw new AssertionError("Node " + node.nodeId + " has forgotten " + group);
-        }
-    }
-
     private void countMoves() {
         List<Integer> now = any.holders();
-        beforeThat = before;
         for (int slot = 0; slot < now.size(); slot++) {
             if (!before.isEmpty() && !before.get(slot).equals(now.get(slot))) {
                 moves++;
@@ -236,17 +226,21 @@ final class CoordinatorSimulation {
             String group,
             Function<CoordinatorFixture, Reply<R>> request,
             Function<R, ErrorCode> onResponse) {
-        AtomicReference<CoordinatorFixture> target = new AtomicReference<>(any);
+        int holder = any.holders().get(CoordinatorSlots.of(group));
+        AtomicInteger target = new AtomicInteger();
         ask(
                 group,
                 node -> {
-                    target.set(node);
+                    target.set(node.nodeId);
                     return request.apply(node);
                 },
                 response -> {
                     ErrorCode error = onResponse.apply(response);
                     if (error == ErrorCode.GROUP_ID_NOT_FOUND && claim.generation() >= 0) {
-                        checkOutdated(Objects.requireNonNull(target.get()), group);
+                        // Only a node that had lost the slot when the request arrived may not know the group.
+                        if (target.get() == holder) {
+                            throw new AssertionError("Node " + holder + " has forgotten " + group);
+                        }
                         members.remove(group);
                     } else {
                         count(error);

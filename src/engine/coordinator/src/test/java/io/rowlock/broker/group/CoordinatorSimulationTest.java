@@ -46,6 +46,11 @@ class CoordinatorSimulationTest {
         assertThat(run(612793457000021L).moves()).isPositive();
     }
 
+    @Test
+    void aFormerCoordinatorRegainsTheSlotWhileARequestIsQueued() {
+        assertThat(run(905085946003040L).moves()).isPositive();
+    }
+
     private static CoordinatorSimulation run(long seed) {
         CoordinatorSimulation history = new CoordinatorSimulation(seed);
         history.run(STEPS);
