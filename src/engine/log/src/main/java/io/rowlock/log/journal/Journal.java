@@ -353,6 +353,8 @@ public final class Journal {
             ring.closeForWipe();
         }
         upkeep.requestCheckpoint(false);
+        // A full disk may have left a single file, which cannot be recycled without a second one.
+        upkeep.startIfDue();
         return false;
     }
 

@@ -30,6 +30,11 @@ class ErasureSimulationTest {
     }
 
     @Test
+    void deletionsBecomeFinalAfterAFullDiskLeftOneJournalFile() {
+        assertThatCode(() -> simulation.run(905085946000277L)).doesNotThrowAnyException();
+    }
+
+    @Test
     @SafetyTier
     void findsAReplacedRecord() throws Exception {
         simulation.assertFindsAReplacedRecord(ErasureSimulation.RULE, 21);

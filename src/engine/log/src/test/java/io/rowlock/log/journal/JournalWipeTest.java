@@ -1,0 +1,64 @@
+package io.rowlock.log.journal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.log.PartitionLog;
+import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.SimRandom;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import org.junit.jupiter.api.Test;
+
+class JournalWipeTest {
+    private static final Path ROOT = Path.of("/data");
+    private static final int SEEDS = 300;
+    private static final int STEPS_MAX = 80;
+    private static final int ROUNDS_MAX = 10;
+
+    /** Enough for the log, but not for another file of the journal. */
+    private static final int LITTLE_SPACE = 200_000;
+
+    @Test
+    void aWipeEndsWithoutFurtherAppendsOnceTheDiskHasSpace() throws IOException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            SimDisk disk = new SimDisk(seed);
+            JournaledNode node = afterRandomUse(disk, new SimRandom(seed));
+            disk.setCapacity(Long.MAX_VALUE);
+            node.journal.beginWipe();
+            for (int round = 0; !node.journal.continueWipe(); round++) {
+                assertThat(round).as("rounds with seed %d", seed).isLessThan(ROUNDS_MAX);
+                node.runUpkeep();
+            }
+            for (Path file : JournalReader.list(disk, ROOT.resolve("journal"))) {
+                byte[] bytes = disk.readAll(file);
+                byte[] groups = Arrays.copyOfRange(bytes, JournalFile.BLOCK_BYTES, bytes.length);
+                assertThat(groups).as("%s with seed %d", file, seed).isEqualTo(new byte[groups.length]);
+            }
+        }
+    }
+
+    private static JournaledNode afterRandomUse(SimDisk disk, SimRandom random) throws IOException {
+        JournaledNode node = new JournaledNode(disk, ROOT, random, 100);
+        PartitionLog log = node.open(0);
+        for (int left = random.nextInt(STEPS_MAX); left > 0; left--) {
+            switch (random.nextInt(8)) {
+                case 0 -> disk.setCapacity(random.chance(500) ? disk.usedBytes() + LITTLE_SPACE : Long.MAX_VALUE);
+                case 1 -> node.journal.checkpointSoon();
+                case 2 -> node.journal.beginWipe();
+                case 3, 4 -> node.runUpkeep();
+                default -> appendDurably(node, log);
+            }
+        }
+        return node;
+    }
+
+    private static void appendDurably(JournaledNode node, PartitionLog log) throws IOException {
+        node.append(log, 100);
+        node.journal.commit();
+        log.durability().confirmJournaled();
+        if (log.durability().durableEndOffset() < log.view().logEndOffset()) {
+            JournaledNode.syncFiles(log);
+        }
+    }
+}
