@@ -156,6 +156,7 @@ final class LeadershipRules {
                                 topic.name(),
                                 "An unclean election may have lost the last records of topic " + topic.name()
                                         + ", and new records take their offsets."
+                                        + " Groups that have read lost records may skip the records at those offsets."
                                         + " Reset the offsets and SQL positions that were beyond the new end. Partitions: "
                                         + partitions.get(topic.id())))
                         .toList());

@@ -92,7 +92,10 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             }
         }
         if (diverges(log, evicted, wanted)) {
-            return result.setDivergingOffset(Math.min(offset, epochEnd(log, evicted, wanted.lastEpoch())));
+            long diverging = Math.min(offset, epochEnd(log, evicted, wanted.lastEpoch()));
+            long last = diverging - 1;
+            return result.setDivergingOffset(diverging)
+                    .setDivergingEpoch(last < log.startOffset() ? evicted.epochOf(last) : log.epochOf(last));
         }
         if (offset >= view.lastStableOffset() || room <= 0) {
             return result;

@@ -120,7 +120,7 @@ final class SinkPlan {
     /** A partition that was added after the backup begins at offset 0 if it is added again. */
     private void restartIfLost(TopicInfo topic, int partition, Position position) {
         if (topic.partition(partition) == null && position.nextOffset() > 0) {
-            Position first = truncate(partition, position, 0, 0, true);
+            Position first = truncate(partition, position, new Position(0, -1, 0), true, false);
             start.put(partition, first);
             changes.positions().put(partition, first);
         }
@@ -141,7 +141,7 @@ final class SinkPlan {
     private void moveToCopy(List<Long> ends, int partition, Position position) {
         long copiedEnd = partition < ends.size() ? ends.get(partition) : 0;
         Position moved = position.nextOffset() > copiedEnd
-                ? truncate(partition, position, copiedEnd, copiedEnd, true)
+                ? truncate(partition, position, new Position(copiedEnd, -1, copiedEnd), true, false)
                 : new Position(position.nextOffset(), -1, copiedEnd);
         start.put(partition, moved);
         changes.positions().put(partition, moved);
@@ -189,15 +189,7 @@ final class SinkPlan {
             before = null;
         }
         if (before != null && result.divergingOffset() >= 0) {
-            changes.positions()
-                    .put(
-                            partition,
-                            truncate(
-                                    partition,
-                                    before,
-                                    result.divergingOffset(),
-                                    result.lastStableOffset(),
-                                    precedesRestore(partition, before)));
+            changes.positions().put(partition, afterDivergence(partition, before, result));
             return;
         }
         if (before != null && before.nextOffset() < result.logStartOffset()) {
@@ -247,9 +239,26 @@ final class SinkPlan {
         return restores.stream().anyMatch(each -> each.mayFollow(partition, position.leaderEpoch()));
     }
 
-    /** @param keepsRows true after a restore or a failover, when the table may have the only copy of the lost records */
-    private Position truncate(int partition, Position before, long divergingOffset, long endOffset, boolean keepsRows) {
-        String message = mode == Sink.Mode.INBOX && before.endOffset() < 0 && before.leaderEpoch() < 0
+    /** If the leader has no record of the sink's last epoch, neither of them knows where their histories part. */
+    private Position afterDivergence(int partition, Position before, SinkResult result) {
+        Position next = new Position(result.divergingOffset(), result.divergingEpoch(), result.lastStableOffset());
+        boolean maySkip = next.nextOffset() > result.logStartOffset()
+                && next.leaderEpoch() != before.leaderEpoch()
+                && !isNewInbox(before);
+        return truncate(partition, before, next, precedesRestore(partition, before), maySkip);
+    }
+
+    private boolean isNewInbox(Position position) {
+        return mode == Sink.Mode.INBOX && position.endOffset() < 0 && position.leaderEpoch() < 0;
+    }
+
+    /**
+     * @param keepsRows true after a restore or a failover, when the table may have the only copy of the lost records
+     * @param maySkip whether the records before {@code next} may differ from those that the sink has read
+     */
+    private Position truncate(int partition, Position before, Position next, boolean keepsRows, boolean maySkip) {
+        long divergingOffset = next.nextOffset();
+        String message = isNewInbox(before)
                 ? "The inbox was opened at offset %s, which the partition does not have. It starts at offset %s"
                         .formatted(before.nextOffset(), divergingOffset)
                 : "The sink had read up to offset %s, but the partition has lost its records from offset %s on"
@@ -260,18 +269,21 @@ final class SinkPlan {
                             + " of partition " + partition
                             + ", and new records take them. Save the table's rows, call rowlock.dematerialize, empty the table, and call rowlock.materialize again");
         }
-        changes.parked()
-                .add(Parked.at(
-                        partition,
-                        divergingOffset,
-                        Reason.TRUNCATED,
-                        message + (isTable && keepsRows ? ". The table keeps their values" : "")));
-        if (!isTable || keepsRows) {
-            return new Position(divergingOffset, -1, endOffset);
+        boolean continues = !isTable || keepsRows;
+        if (isTable && keepsRows) {
+            message += ". The table keeps their values";
+        }
+        if (continues && maySkip) {
+            message += ". The loss may begin earlier, so the sink may have skipped the last records before offset "
+                    + divergingOffset;
+        }
+        changes.parked().add(Parked.at(partition, divergingOffset, Reason.TRUNCATED, message));
+        if (continues) {
+            return next;
         }
         // The lost records may have replaced the values of earlier ones, so the table needs the whole partition again.
         clear(partition, divergingOffset);
-        return new Position(-1, -1, endOffset);
+        return new Position(-1, -1, next.endOffset());
     }
 
     private void clear(int partition, long from) {

@@ -193,10 +193,12 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         evictUpTo(4);
         produce("n", "2");
 
-        SinkResult result = readAsSink(position, backup().get(0).partitionLeaderEpoch());
+        int firstEpoch = backup().get(0).partitionLeaderEpoch();
+        SinkResult result = readAsSink(position, firstEpoch);
 
         assertThat(result.errorCode()).isZero();
         assertThat(result.divergingOffset()).isEqualTo(divergingOffset);
+        assertThat(result.divergingEpoch()).isEqualTo(divergingOffset < 0 ? -1 : firstEpoch);
         assertThat(readAsSink(3, leader().leaderEpoch()).divergingOffset()).isEqualTo(-1);
     }
 

@@ -27,6 +27,9 @@ final class IntakeChecker {
     /** Offsets that the intake may skip, because a client had deleted them when it started or reported them. */
     private record Deleted(int partition, long from, long until) {}
 
+    private record Offset(int partition, long offset) {}
+
+    private final Set<Offset> replaced = new HashSet<>();
     private final List<Deleted> deleted = new ArrayList<>();
     private final Set<Integer> started = new HashSet<>();
 
@@ -35,6 +38,9 @@ final class IntakeChecker {
         this.cluster = cluster;
         this.intake = database.sinks.add(cluster.topic.name(), Sink.Mode.INTAKE, changes -> {
             commands.addAll(changes.commands());
+            changes.parked().stream()
+                    .filter(each -> each.message().contains("may have skipped"))
+                    .forEach(this::onPossibleSkip);
             changes.positions().forEach((partition, position) -> {
                 long resumed = changes.commands().stream()
                         .filter(each -> each.record().partition() == partition)
@@ -89,8 +95,23 @@ final class IntakeChecker {
                 cluster.world.events.count("deleted ranges that a sink reported");
             }
         }
-        log.forEach((offset, value) ->
-                require(scheduled.contains(value) || isDeleted(partition, offset), partition, offset, "was skipped"));
+        log.forEach((offset, value) -> require(
+                scheduled.contains(value) || isDeleted(partition, offset) || isReplaced(partition, offset),
+                partition,
+                offset,
+                "was skipped"));
+    }
+
+    /** Whether the intake has read a lost record at this offset, and has reported that it may skip the one that replaces it. */
+    private boolean isReplaced(int partition, long offset) {
+        return replaced.contains(new Offset(partition, offset));
+    }
+
+    private void onPossibleSkip(SinkChanges.Parked notice) {
+        commands.stream()
+                .map(SinkChanges.Command::record)
+                .filter(each -> each.partition() == notice.partition() && each.offset() < notice.offset())
+                .forEach(each -> replaced.add(new Offset(each.partition(), each.offset())));
     }
 
     private boolean isDeleted(int partition, long offset) {

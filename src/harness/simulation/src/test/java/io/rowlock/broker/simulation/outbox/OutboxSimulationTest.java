@@ -49,6 +49,11 @@ class OutboxSimulationTest {
     }
 
     @Test
+    void anIntakeReportsASkipIfTheElectedLogLacksItsLastEpoch() {
+        assertThat(simulation.apply(905085946000427L)).isNull();
+    }
+
+    @Test
     void aSeedIsOneHistory() {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }
