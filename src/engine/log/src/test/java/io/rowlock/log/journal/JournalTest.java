@@ -52,12 +52,7 @@ class JournalTest {
     private PartitionLog warmLog(int index) throws IOException {
         PartitionLog log = node.open(index);
         for (int i = 0; i < 2; i++) {
-            node.append(log, 100);
-            node.journal.commit();
-            log.durability().confirmJournaled();
-            if (log.durability().durableEndOffset() == i) {
-                syncFiles(log);
-            }
+            node.appendDurably(log, 100);
         }
         node.runUpkeep();
         return log;

@@ -47,18 +47,9 @@ class JournalWipeTest {
                 case 1 -> node.journal.checkpointSoon();
                 case 2 -> node.journal.beginWipe();
                 case 3, 4 -> node.runUpkeep();
-                default -> appendDurably(node, log);
+                default -> node.appendDurably(log, 100);
             }
         }
         return node;
-    }
-
-    private static void appendDurably(JournaledNode node, PartitionLog log) throws IOException {
-        node.append(log, 100);
-        node.journal.commit();
-        log.durability().confirmJournaled();
-        if (log.durability().durableEndOffset() < log.view().logEndOffset()) {
-            JournaledNode.syncFiles(log);
-        }
     }
 }

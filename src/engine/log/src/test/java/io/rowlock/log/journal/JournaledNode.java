@@ -90,6 +90,16 @@ final class JournaledNode {
         log.write();
     }
 
+    /** Syncs the log's own files if the journal has rejected the append. */
+    void appendDurably(PartitionLog log, int valueBytes) throws IOException {
+        append(log, valueBytes);
+        journal.commit();
+        log.durability().confirmJournaled();
+        if (log.durability().durableEndOffset() < log.view().logEndOffset()) {
+            syncFiles(log);
+        }
+    }
+
     static void syncFiles(PartitionLog log) throws IOException {
         run(log, Objects.requireNonNull(log.durability().captureSync()));
     }
