@@ -29,6 +29,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RebalanceInProgressException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
@@ -157,6 +158,17 @@ class ConsumerProtocolClientsTest {
                 Map.of(member.consumer.assignment().iterator().next(), new OffsetAndMetadata(0)));
     }
 
+    /** A cooperative member can have its final partitions while it still rejoins. Its client refuses commits until then. */
+    private void commitAfterRebalance() {
+        Wait.await("a commit of every member")
+                .pollInSameThread()
+                .ignoreException(RebalanceInProgressException.class)
+                .untilAsserted(() -> {
+                    members.forEach(member -> member.consumer.poll(Duration.ofMillis(10)));
+                    members.forEach(this::commit);
+                });
+    }
+
     @ParameterizedTest
     @ValueSource(classes = {RangeAssignor.class, CooperativeStickyAssignor.class})
     void aLiveGroupConvertsInBothDirections(Class<?> assignor, @TempDir Path data) throws Exception {
@@ -170,7 +182,7 @@ class ConsumerProtocolClientsTest {
         assertThat(describe().members())
                 .extracting(member -> member.upgraded().orElseThrow())
                 .containsExactlyInAnyOrder(false, false, true);
-        members.forEach(this::commit);
+        commitAfterRebalance();
 
         members.get(0).close();
         settle(GroupType.CONSUMER);
@@ -178,7 +190,7 @@ class ConsumerProtocolClientsTest {
         settle(GroupType.CONSUMER);
         modern.close();
         settle(GroupType.CLASSIC);
-        members.forEach(this::commit);
+        commitAfterRebalance();
     }
 
     @Test
