@@ -2,15 +2,18 @@ package io.rowlock.ports;
 
 import java.time.Duration;
 import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** A {@link Scheduler} with one daemon thread. Closing it drops the pending tasks. */
+/** A {@link Scheduler} with one daemon thread. Closing it drops the pending tasks, and those that the running task adds. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor executor;
     private final Consumer<Throwable> uncaught;
+    private volatile @Nullable Thread worker;
 
     /** {@code uncaught} gets what a task throws; it is called on the scheduler's thread. */
     public SystemScheduler(String threadName, Consumer<Throwable> uncaught) {
@@ -19,6 +22,12 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
             Thread thread = new Thread(task, threadName);
             thread.setDaemon(true);
             return thread;
+        });
+        executor.setRejectedExecutionHandler((task, closed) -> {
+            // A periodic task may be about to schedule its next run when another thread closes the scheduler.
+            if (!Thread.currentThread().equals(worker)) {
+                throw new RejectedExecutionException(threadName + " is closed");
+            }
         });
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
@@ -42,6 +51,7 @@ public final class SystemScheduler implements Scheduler, AutoCloseable {
     }
 
     private void runGuarded(Runnable task) {
+        worker = Thread.currentThread();
         try {
             task.run();
         } catch (Throwable thrown) {

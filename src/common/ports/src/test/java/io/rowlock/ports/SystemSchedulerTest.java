@@ -1,10 +1,13 @@
 package io.rowlock.ports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +31,24 @@ class SystemSchedulerTest {
             assertThat(never.cancel()).isFalse();
             assertThat(ran.cancel()).isFalse();
         }
+    }
+
+    @Test
+    void onlyTheRunningTaskMayScheduleAfterTheClose() throws InterruptedException {
+        BlockingQueue<Object> seen = new LinkedBlockingQueue<>();
+        SystemScheduler scheduler = new SystemScheduler("scheduler-test", seen::add);
+        scheduler.schedule(Duration.ZERO, () -> {
+            scheduler.close();
+            scheduler.schedule(Duration.ZERO, () -> seen.add("dropped"));
+            seen.add(Thread.currentThread());
+        });
+
+        Object thread = seen.poll(30, TimeUnit.SECONDS);
+        assertThat(thread).isInstanceOf(Thread.class);
+        ((Thread) Objects.requireNonNull(thread)).join();
+        assertThatThrownBy(() -> scheduler.schedule(Duration.ZERO, () -> seen.add("rejected")))
+                .isInstanceOf(RejectedExecutionException.class);
+        assertThat(seen).isEmpty();
     }
 
     @Test
