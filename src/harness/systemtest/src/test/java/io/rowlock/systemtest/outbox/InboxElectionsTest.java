@@ -1,0 +1,76 @@
+package io.rowlock.systemtest.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.Cluster;
+import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.wait.Wait;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Tests an inbox while two replicas with different records win unclean elections in turn. */
+@LongTier
+class InboxElectionsTest {
+    private static final String VALUES = "SELECT DISTINCT encode(value, 'escape') FROM rowlock.inbox_record ORDER BY 1";
+    private static final String NOTICES = "SELECT message FROM rowlock.v_sink_parked ORDER BY id";
+    private static final String LOSS =
+            "The sink had read up to offset 1, but the partition has lost its records from offset ";
+
+    @RegisterExtension
+    static final Cluster cluster = Cluster.direct("inbox-elections");
+
+    @Test
+    @Timeout(900)
+    void aSkippedRecordAndTheNextTruncationAreReported() {
+        String topic = Clients.topic(
+                cluster, "orders", List.of(List.of(1, 2)), Map.of("unclean.leader.election.enable", "true"));
+        send(topic, "common");
+        await("SELECT cardinality(in_sync_replicas) FROM rowlock.topic_partition", "2");
+        kill(2);
+        send(topic, "only on 1");
+        replace(1, 2);
+        send(topic, "only on 2");
+        cluster.query("SELECT 1 FROM rowlock.open_inbox('orders', '" + topic + "')");
+        await(VALUES, "common", "only on 2");
+
+        replace(2, 1);
+        String skip = LOSS
+                + "2 on. The loss may begin earlier, so the sink may have skipped the last records before offset 2";
+        await(NOTICES, skip);
+
+        // The inbox has read nothing since, so only the epoch of its position reveals the next truncation.
+        replace(1, 2);
+        send(topic, "recent");
+        await(VALUES, "common", "only on 2", "recent");
+        assertThat(cluster.queryText(NOTICES)).containsExactly(skip, LOSS + "1 on");
+    }
+
+    private static void replace(int leader, int successor) {
+        kill(leader);
+        cluster.node(successor).start();
+    }
+
+    private static void kill(int node) {
+        cluster.node(node).kill();
+        cluster.awaitDeposed(node);
+    }
+
+    private static void send(String topic, String value) {
+        try (Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of())) {
+            Clients.get(producer.send(new ProducerRecord<>(topic, value.getBytes(UTF_8))));
+        }
+    }
+
+    private static void await(String sql, String... expected) {
+        Wait.await(sql)
+                .pollInterval(Cluster.QUERY_INTERVAL)
+                .untilAsserted(() -> assertThat(cluster.queryText(sql)).containsExactly(expected));
+    }
+}
