@@ -1,6 +1,7 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.outbox.source.InboxStatus;
+import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkRecord;
@@ -57,9 +58,9 @@ public final class SimSinks {
             long last = leader.endOffset() - 1;
             return position != null
                     && position.nextOffset() == leader.endOffset()
-                    && (position.leaderEpoch() < 0
-                            || last < leader.openLog().startOffset()
-                            || position.leaderEpoch() == leader.openLog().epochOf(last));
+                    && (last < leader.openLog().startOffset()
+                            || PositionEpoch.allows(
+                                    position.leaderEpoch(), leader.openLog().epochOf(last)));
         }
     }
 

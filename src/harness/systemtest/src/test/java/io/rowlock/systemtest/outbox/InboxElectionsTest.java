@@ -5,18 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Cluster;
+import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests an inbox while two replicas with different records win unclean elections in turn. */
 @LongTier
+@Timeout(900)
 class InboxElectionsTest {
     private static final String VALUES = "SELECT DISTINCT encode(value, 'escape') FROM rowlock.inbox_record ORDER BY 1";
     private static final String NOTICES = "SELECT message FROM rowlock.v_sink_parked ORDER BY id";
@@ -24,20 +30,51 @@ class InboxElectionsTest {
             "The sink had read up to offset 1, but the partition has lost its records from offset ";
 
     @RegisterExtension
-    static final Cluster cluster = Cluster.direct("inbox-elections");
+    final Cluster cluster = Cluster.direct("inbox-elections");
 
-    @Test
-    @Timeout(900)
-    void aSkippedRecordAndTheNextTruncationAreReported() {
+    @AfterEach
+    void stop() {
+        cluster.stop();
+    }
+
+    /** Returns a topic with two records. Node 2 is down, and lacks the second one. */
+    private String startWithALaggingReplica() {
+        cluster.start(ProjectLayout::nodeJar);
         String topic = Clients.topic(
                 cluster, "orders", List.of(List.of(1, 2)), Map.of("unclean.leader.election.enable", "true"));
         send(topic, "common");
         await("SELECT cardinality(in_sync_replicas) FROM rowlock.topic_partition", "2");
         kill(2);
         send(topic, "only on 1");
+        return topic;
+    }
+
+    @Test
+    void anInboxThatHasReadNoRecordNoticesATruncation() {
+        String topic = startWithALaggingReplica();
+        try (Admin admin = Clients.admin(cluster)) {
+            Clients.done(admin.deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(2)))
+                    .all());
+        }
+        open(topic);
+        await("SELECT next_offset FROM rowlock.sink_position", "2");
+        cluster.query("SELECT 1 FROM rowlock.close_inbox('orders')");
+        replace(1, 2);
+        send(topic, "at offset 1");
+        send(topic, "at offset 2");
+
+        open(topic);
+
+        await(VALUES, "at offset 1", "at offset 2");
+        assertThat(cluster.queryText(NOTICES)).singleElement().asString().startsWith(LOSS + "1 on");
+    }
+
+    @Test
+    void aSkippedRecordAndTheNextTruncationAreReported() {
+        String topic = startWithALaggingReplica();
         replace(1, 2);
         send(topic, "only on 2");
-        cluster.query("SELECT 1 FROM rowlock.open_inbox('orders', '" + topic + "')");
+        open(topic);
         await(VALUES, "common", "only on 2");
 
         replace(2, 1);
@@ -52,23 +89,27 @@ class InboxElectionsTest {
         assertThat(cluster.queryText(NOTICES)).containsExactly(skip, LOSS + "1 on");
     }
 
-    private static void replace(int leader, int successor) {
+    private void open(String topic) {
+        cluster.query("SELECT 1 FROM rowlock.open_inbox('orders', '" + topic + "')");
+    }
+
+    private void replace(int leader, int successor) {
         kill(leader);
         cluster.node(successor).start();
     }
 
-    private static void kill(int node) {
+    private void kill(int node) {
         cluster.node(node).kill();
         cluster.awaitDeposed(node);
     }
 
-    private static void send(String topic, String value) {
+    private void send(String topic, String value) {
         try (Producer<byte[], byte[]> producer = Clients.producer(cluster, Map.of())) {
             Clients.get(producer.send(new ProducerRecord<>(topic, value.getBytes(UTF_8))));
         }
     }
 
-    private static void await(String sql, String... expected) {
+    private void await(String sql, String... expected) {
         Wait.await(sql)
                 .pollInterval(Cluster.QUERY_INTERVAL)
                 .untilAsserted(() -> assertThat(cluster.queryText(sql)).containsExactly(expected));

@@ -2,6 +2,7 @@ package io.rowlock.broker.outbox.leader;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.partition.FetchVisibility;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionLookup;
@@ -70,9 +71,10 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
         if (error != ErrorCode.NONE) {
             return failed(error);
         }
+        int highestEpoch = PositionEpoch.highest(wanted.lastEpoch());
         // The sink's previous node has read from a later leader. This log is outdated, and says nothing about a
         // truncation.
-        if (view.leaderEpoch() < wanted.lastEpoch()) {
+        if (view.leaderEpoch() < highestEpoch) {
             return failed(ErrorCode.UNKNOWN_LEADER_EPOCH);
         }
         LogSnapshot log = view.leaderLog();
@@ -82,7 +84,8 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
                 .setLogStartOffset(start)
                 .setLastStableOffset(view.lastStableOffset())
                 .setNextOffset(offset)
-                .setLastEpoch(offset == wanted.offset() ? wanted.lastEpoch() : -1);
+                .setLastEpoch(
+                        orBound(offset == wanted.offset() ? wanted.lastEpoch() : PositionEpoch.UNKNOWN, offset, view));
         LeaderEpochs evicted = LeaderEpochs.NONE;
         if (needsEvictedEpochs(log, start, wanted)) {
             evicted =
@@ -92,10 +95,10 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             }
         }
         if (diverges(log, evicted, wanted)) {
-            long diverging = Math.min(offset, epochEnd(log, evicted, wanted.lastEpoch()));
+            long diverging = Math.min(offset, epochEnd(log, evicted, highestEpoch));
             long last = diverging - 1;
-            return result.setDivergingOffset(diverging)
-                    .setDivergingEpoch(last < log.startOffset() ? evicted.epochOf(last) : log.epochOf(last));
+            int epoch = last < log.startOffset() ? evicted.epochOf(last) : log.epochOf(last);
+            return result.setDivergingOffset(diverging).setDivergingEpoch(orBound(epoch, diverging, view));
         }
         if (offset >= view.lastStableOffset() || room <= 0) {
             return result;
@@ -115,14 +118,21 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
         }
     }
 
+    /** Replaces an unknown epoch. Only a truncation can put a record of a later leader below the high watermark. */
+    private static int orBound(int epoch, long offset, PartitionView view) {
+        return epoch == PositionEpoch.UNKNOWN && offset > 0 && offset <= view.highWatermark()
+                ? PositionEpoch.atMost(view.leaderEpoch())
+                : epoch;
+    }
+
     /** Whether the sink's last epoch precedes the local log, or its last record is evicted and the local log does not continue it. */
     private static boolean needsEvictedEpochs(LogSnapshot log, long start, SinkPartition wanted) {
-        if (wanted.lastEpoch() < 0 || wanted.offset() <= start || start == log.startOffset()) {
+        if (wanted.lastEpoch() == PositionEpoch.UNKNOWN || wanted.offset() <= start || start == log.startOffset()) {
             return false;
         }
         int firstLocal = log.epochOf(log.startOffset());
-        return wanted.offset() > log.startOffset()
-                ? wanted.lastEpoch() < firstLocal
+        return wanted.offset() > log.startOffset() || wanted.lastEpoch() < 0
+                ? PositionEpoch.highest(wanted.lastEpoch()) < firstLocal
                 : wanted.offset() < log.startOffset() || wanted.lastEpoch() != firstLocal;
     }
 
@@ -131,9 +141,9 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
         long last = wanted.offset() - 1;
         if (last < log.startOffset()) {
             int epoch = evicted.epochOf(last);
-            return epoch >= 0 && epoch != wanted.lastEpoch();
+            return epoch >= 0 && !PositionEpoch.allows(wanted.lastEpoch(), epoch);
         }
-        return last >= log.endOffset() || (wanted.lastEpoch() >= 0 && log.epochOf(last) != wanted.lastEpoch());
+        return last >= log.endOffset() || !PositionEpoch.allows(wanted.lastEpoch(), log.epochOf(last));
     }
 
     /** Where the records of later epochs begin, or the log's end. */

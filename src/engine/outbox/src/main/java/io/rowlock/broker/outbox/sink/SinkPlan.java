@@ -10,6 +10,7 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.outbox.source.OutboxRow;
+import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.outbox.source.SinkChanges;
@@ -175,7 +176,8 @@ final class SinkPlan {
         Position before = start.get(partition);
         if (isFull()) {
             // The stored lag includes the partitions that wait for their turn.
-            Position waiting = before == null ? new Position(result.logStartOffset(), -1, -1) : before;
+            int bound = PositionEpoch.atMost(PositionEpoch.highest(result.lastEpoch()));
+            Position waiting = before == null ? new Position(result.logStartOffset(), bound, -1) : before;
             if (result.lastStableOffset() > waiting.endOffset()) {
                 changes.positions()
                         .put(
@@ -199,7 +201,10 @@ final class SinkPlan {
         }
         Position after = addBatches(
                 partition, Math.max(result.logStartOffset(), before == null ? 0 : before.nextOffset()), result, mapper);
-        if (before == null || after.nextOffset() != before.nextOffset() || after.endOffset() > before.endOffset()) {
+        if (before == null
+                || after.nextOffset() != before.nextOffset()
+                || after.leaderEpoch() != before.leaderEpoch()
+                || after.endOffset() > before.endOffset()) {
             changes.positions().put(partition, after);
         }
         if (after.nextOffset() >= after.endOffset()) {
@@ -236,7 +241,8 @@ final class SinkPlan {
     }
 
     private boolean precedesRestore(int partition, Position position) {
-        return restores.stream().anyMatch(each -> each.mayFollow(partition, position.leaderEpoch()));
+        return restores.stream()
+                .anyMatch(each -> each.mayFollow(partition, PositionEpoch.highest(position.leaderEpoch())));
     }
 
     /** If the leader has no record of the sink's last epoch, neither of them knows where their histories part. */

@@ -59,7 +59,7 @@ public record Sink(
      * The progress in one partition.
      *
      * @param nextOffset -1 if the table's rows must be replaced, from the log start offset on
-     * @param leaderEpoch that of the record before {@code nextOffset}, or -1
+     * @param leaderEpoch that of the record before {@code nextOffset}, as a {@link PositionEpoch}
      * @param endOffset the last stable offset at the time of the read
      */
     public record Position(long nextOffset, int leaderEpoch, long endOffset) {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.outbox.source.InboxStatus;
+import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.security.Principal;
@@ -11,6 +12,7 @@ import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +50,31 @@ class SinkPlanTest {
         assertThat(plan.changes.parked())
                 .extracting(each -> each.message().contains("may have skipped"))
                 .containsExactly(maySkip);
+    }
+
+    @Test
+    void anIdlePositionStoresTheBoundOfItsEpoch() {
+        SinkPlan plan = new SinkPlan(sinkAt(Sink.Mode.INBOX, new Position(20, -1, 20)), TOPIC, List.of(), 100, 0);
+        int bound = PositionEpoch.atMost(3);
+
+        plan.add(
+                0,
+                new SinkResult().setNextOffset(20).setLastStableOffset(20).setLastEpoch(bound),
+                (record, changes) -> 0);
+
+        assertThat(plan.changes.positions()).containsEntry(0, new Position(20, bound, 20));
+    }
+
+    @Test
+    void aPartitionThatWaitsForItsFirstTurnHasABound() {
+        SinkPlan full = new SinkPlan(sinkAt(Sink.Mode.INBOX, new Position(20, 3, 20)), TOPIC, List.of(), 0, 0);
+
+        full.add(
+                1,
+                new SinkResult().setLogStartOffset(5).setLastStableOffset(9).setLastEpoch(2),
+                (record, changes) -> 0);
+
+        assertThat(full.changes.positions()).containsEntry(1, new Position(5, PositionEpoch.atMost(2), 9));
     }
 
     private static Sink sinkAt(Sink.Mode mode, Position position) {

@@ -7,6 +7,7 @@ import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.store.Reassignment;
+import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.simulation.BackupScenarios;
 import io.rowlock.broker.simulation.BackupSimulation;
@@ -199,6 +200,11 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         assertThat(result.errorCode()).isZero();
         assertThat(result.divergingOffset()).isEqualTo(divergingOffset);
         assertThat(result.divergingEpoch()).isEqualTo(divergingOffset < 0 ? -1 : firstEpoch);
+        assertThat(readAsSink(position, PositionEpoch.atMost(firstEpoch)).divergingOffset())
+                .isEqualTo(divergingOffset);
+        assertThat(readAsSink(position, PositionEpoch.atMost(leader().leaderEpoch()))
+                        .divergingOffset())
+                .isEqualTo(-1);
         assertThat(readAsSink(3, leader().leaderEpoch()).divergingOffset()).isEqualTo(-1);
     }
 

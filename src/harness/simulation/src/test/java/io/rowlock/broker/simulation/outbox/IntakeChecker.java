@@ -68,8 +68,11 @@ final class IntakeChecker {
         return intake.isAtEnd(partition, leader);
     }
 
-    /** @param log the values by offset, including the records that a client has deleted */
-    void check(int partition, SortedMap<Long, Long> log) {
+    /**
+     * @param deletedBefore no replica has deleted a record of the final log from this offset on
+     * @param log the values by offset, including the records that a client has deleted
+     */
+    void check(int partition, long deletedBefore, SortedMap<Long, Long> log) {
         // After an unclean election, an offset may have had several records.
         boolean diverged = cluster.wasGivenUp(partition);
         Set<Long> scheduled = new HashSet<>();
@@ -96,7 +99,9 @@ final class IntakeChecker {
             }
         }
         log.forEach((offset, value) -> require(
-                scheduled.contains(value) || isDeleted(partition, offset) || isReplaced(partition, offset),
+                scheduled.contains(value)
+                        || (offset < deletedBefore && isDeleted(partition, offset))
+                        || isReplaced(partition, offset),
                 partition,
                 offset,
                 "was skipped"));

@@ -54,6 +54,11 @@ class OutboxSimulationTest {
     }
 
     @Test
+    void anIntakeThatHasPassedDeletedRecordsNoticesATruncation() {
+        assertThat(simulation.apply(131217540000320L)).isNull();
+    }
+
+    @Test
     void aSeedIsOneHistory() {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }

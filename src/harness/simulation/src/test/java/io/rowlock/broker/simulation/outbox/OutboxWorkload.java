@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
@@ -80,8 +81,8 @@ final class OutboxWorkload implements Invariant {
     /** For each partition, the row ids below its high watermark, by offset. */
     private final List<TreeMap<Long, Long>> seen = new ArrayList<>();
 
-    /** For each partition, the highest log start offset that a replica has had. */
-    private final Map<Integer, Long> deletedBefore = new HashMap<>();
+    /** By partition and by a replica's latest leader epoch, the highest log start offset. */
+    private final Map<Integer, Map<Integer, Long>> logStarts = new HashMap<>();
 
     /** For each partition, the highest offset of a DeleteRecords request. */
     private final Map<Integer, Long> requestedBefore = new HashMap<>();
@@ -198,7 +199,9 @@ final class OutboxWorkload implements Invariant {
             return;
         }
         PartitionView view = replica.view();
-        deletedBefore.merge(partition, view.openLog().startOffset(), Math::max);
+        logStarts
+                .computeIfAbsent(partition, none -> new HashMap<>())
+                .merge(view.openLog().epochOf(view.endOffset()), view.openLog().startOffset(), Math::max);
         if (view.openLog().startOffset() > requestedBefore(partition)) {
             throw new ClientHistory.Violation(
                     11,
@@ -293,18 +296,28 @@ final class OutboxWorkload implements Invariant {
         calls.values().stream()
                 .filter(call -> call.commitTick != Long.MAX_VALUE)
                 .forEach(call -> checkFate(call, delivered.contains(call.tick)));
-        topic.partitions().forEach(info -> intake.check(info.index(), seen.get(info.index())));
+        topic.partitions().forEach(info -> intake.check(info.index(), deletedBefore(info), seen.get(info.index())));
         topic.partitions().forEach(this::checkTables);
+    }
+
+    /**
+     * A sink skips what its leader has deleted. If that leader fails before it responds, the next one may still have those records.
+     * A deletion does not excuse the records that a later leader has written at the same offsets.
+     */
+    private long deletedBefore(PartitionInfo info) {
+        var log = Objects.requireNonNull(cluster.view(info.leader(), info.index()))
+                .openLog();
+        Map<Integer, Long> starts = logStarts.getOrDefault(info.index(), Map.of());
+        return LongStream.range(log.startOffset(), log.endOffset())
+                .filter(offset -> starts.entrySet().stream()
+                        .noneMatch(start -> offset < start.getValue() && log.epochOf(offset) <= start.getKey()))
+                .findFirst()
+                .orElse(log.endOffset());
     }
 
     private void checkTables(PartitionInfo info) {
         int partition = info.index();
-        long logStart = Objects.requireNonNull(cluster.view(info.leader(), partition))
-                .openLog()
-                .startOffset();
-        // A sink skips what its leader has deleted. If that leader fails before it responds, the next one may still
-        // have those records.
-        long start = Math.max(logStart, deletedBefore.getOrDefault(partition, 0L));
+        long start = deletedBefore(info);
         for (SimTable table : tables) {
             table.check(
                     partition,
