@@ -131,7 +131,8 @@ public final class SinkReadService implements PeerService<SinkReadRequest, SinkR
             return false;
         }
         int firstLocal = log.epochOf(log.startOffset());
-        return wanted.offset() > log.startOffset() || wanted.lastEpoch() < 0
+        boolean isBound = wanted.lastEpoch() < PositionEpoch.UNKNOWN;
+        return (isBound || wanted.offset() > log.startOffset())
                 ? PositionEpoch.highest(wanted.lastEpoch()) < firstLocal
                 : wanted.offset() < log.startOffset() || wanted.lastEpoch() != firstLocal;
     }
