@@ -112,6 +112,9 @@ final class SegmentTruncator {
         TransactionIndexEntries aborted = AbortedTransactionSearch.entriesBelow(view, at.segment, at.offset);
         deleteFrom(view, at.segment + 1);
         SegmentFile file = view.segmentFile(at.segment);
+        // The new length could otherwise reach the disk without the last few bytes before it. Recovery cannot tell
+        // so few zeros from damage.
+        file.sync();
         file.markTruncatedAt(at.position);
         try (DiskFile writable = disk.openOrCreate(file.path())) {
             writable.truncate(at.position);

@@ -78,8 +78,8 @@ final class JournalReplay {
             reader.forEach(this::apply);
             for (Target target : targets.values()) {
                 if (target.end > 0) {
-                    truncateTornHeader(target);
                     target.file.syncWrites();
+                    truncateTornHeader(target);
                 }
             }
         } finally {
@@ -154,6 +154,7 @@ final class JournalReplay {
         // A valid batch begins with the leading zeros of its base offset.
         if (rest * Byte.SIZE > Long.numberOfLeadingZeros(nextOffset)) {
             target.file.truncate(target.end);
+            target.file.sync();
         }
     }
 }

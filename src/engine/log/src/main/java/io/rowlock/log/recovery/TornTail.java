@@ -49,6 +49,8 @@ record TornTail(Disk disk, Path directory, long trustedOffset) {
                 loaded.problem() == null ? "the segment ends before the next one begins" : loaded.problem(),
                 Long.toString(file.size() - loaded.segment().size()),
                 Integer.toString(later.size()));
+        // A killed process leaves unsynced batches, which must reach the disk before the new length does.
+        file.sync();
         file.truncate(loaded.segment().size());
         // Sync now. Otherwise a crash after the next roll could restore the tail in the middle of the log.
         file.sync();

@@ -64,6 +64,12 @@ class JournalSimulationTest {
         }
     }
 
+    /** The sync of a truncation fails, and the remaining batches end 5 bytes into a sector. */
+    @Test
+    void aLogOpensAfterAFailedTruncationOfUnsyncedBatches() throws IOException {
+        assertThat(new JournalSimulation(710009680015535L).run()).containsKey("replicas offline");
+    }
+
     static Stream<Arguments> defects() {
         return Stream.of(
                 defect(
