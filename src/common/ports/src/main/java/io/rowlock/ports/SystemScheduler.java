@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link Scheduler} with one daemon thread. Closing it drops the pending tasks, and those that the running task adds. */
+/** A {@link Scheduler} with one daemon thread. Closing it drops the tasks that are not due yet, and those that its tasks add later. */
 public final class SystemScheduler implements Scheduler, AutoCloseable {
 
     private final ScheduledThreadPoolExecutor executor;

@@ -373,13 +373,7 @@ public final class BrokerInProcess implements AutoCloseable {
         metadata.close();
         membership.close();
         Wait.result(broker.stop(membership.brokerEpoch()));
-        // First, since a timer that is due now would find its owner closed, and where no timer can be running.
-        CompletableFuture<Void> timersEnded = new CompletableFuture<>();
-        scheduler.schedule(Duration.ZERO, () -> {
-            scheduler.close();
-            timersEnded.complete(null);
-        });
-        Wait.result(timersEnded);
+        endTimers();
         owners.forEach(CallerRunsOwner::close);
         endWorkers();
         directory.close();
@@ -387,6 +381,17 @@ public final class BrokerInProcess implements AutoCloseable {
         if (!uncaught.isEmpty()) {
             throw new AssertionError("uncaught in a thread of the broker", uncaught.get(0));
         }
+    }
+
+    /** Timers that are already due still run after the scheduler's close, and need their owners. */
+    private void endTimers() {
+        CompletableFuture<Thread> closed = new CompletableFuture<>();
+        scheduler.schedule(Duration.ZERO, () -> {
+            scheduler.close();
+            closed.complete(Thread.currentThread());
+        });
+        Thread thread = Wait.result(closed);
+        Wait.await("the scheduler's thread has ended").until(() -> !thread.isAlive());
     }
 
     /** What they still write to the directory would keep a test from deleting it. */
