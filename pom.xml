@@ -719,6 +719,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>api-of-960139fc-is-kept</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${release.records}/960139fc/api/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>

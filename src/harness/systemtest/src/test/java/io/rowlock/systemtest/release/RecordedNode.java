@@ -72,16 +72,26 @@ final class RecordedNode implements AutoCloseable {
     RecordedNode withDatabases() throws IOException {
         if (release.isAtLeast(Release.SECOND)) {
             SampleOutbox.createRolesAndDatabase(postgres.access());
-            load(applicationDatabase().owner(), "application-database.sql");
+            OutboxDatabase.run(applicationDatabase().owner(), Files.readString(release.file("application-database.sql")));
             SampleState.nodeSettings().forEach(process::set);
             SampleState.outboxSettings(applicationDatabase()).forEach(process::set);
         }
-        load(postgres.access(), "database.sql");
+        loadClusterDatabase(postgres.access(), release, "database.sql");
         return this;
     }
 
-    private void load(PostgresAccess database, String dump) throws IOException {
+    /**
+     * An upgrade keeps its PostgreSQL server, so the dump gets the identity of the one that loads it. The node would otherwise
+     * detect a restore, and abort the sample's open transaction.
+     */
+    static void loadClusterDatabase(PostgresAccess database, Release release, String dump) throws IOException {
         OutboxDatabase.run(database, Files.readString(release.file(dump)));
+        if (release.isAtLeast(Release.FOURTH)) {
+            OutboxDatabase.run(database, """
+                    UPDATE rowlock.roll_call
+                    SET (origin, wal_timeline, started_at) = (SELECT origin, wal_timeline, started_at FROM rowlock.incarnation())
+                    """);
+        }
     }
 
     OutboxDatabase clusterDatabase() {

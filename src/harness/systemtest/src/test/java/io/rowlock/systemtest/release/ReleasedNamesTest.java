@@ -140,8 +140,8 @@ class ReleasedNamesTest {
                     .get();
             Config allSet = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "all-set-" + release));
             settings.forEach((name, value) -> assertSetting(allSet, name, value));
-            // Kafka lacks the settings of schema validation, so a topic lists them only while they are set.
-            settings.keySet().removeIf(name -> name.startsWith("confluent.") || name.endsWith(".schema.validation"));
+            // Kafka lacks these settings, so a topic lists them only while they are set.
+            settings.keySet().removeIf(name -> name.startsWith("confluent.") || name.endsWith(".schema.validation") || name.equals("deletion.protection") || name.equals("remote.log.outage.policy"));
             Config defaults = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "defaults-" + release));
             settings.forEach((name, value) -> assertSetting(defaults, name, value));
         }

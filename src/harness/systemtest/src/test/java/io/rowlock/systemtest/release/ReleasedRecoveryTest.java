@@ -1,12 +1,11 @@
 package io.rowlock.systemtest.release;
 
-import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
-import java.nio.file.Files;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -15,25 +14,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that today's build continues with each release's {@link SampleRecovery}. */
-@LongTier
+@SafetyTier
 class ReleasedRecoveryTest {
     static List<Release> releases() {
-        return Release.THIRD.andLater().stream().skip(1).toList();
+        return Release.FOURTH.andLater();
     }
 
-    @ParameterizedTest(allowZeroInvocations = true)
+    @ParameterizedTest
     @MethodSource("releases")
     void aNodeContinuesWhereTheKilledReleaseStopped(Release release, @TempDir Path bucket) throws Exception {
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("recovery-database"));
                 RowlockProcess node = node(postgres)) {
             RecordedNode.unzip(release.file("recovery-data.zip"), node.dataDirectory());
             RecordedNode.unzip(release.file("recovery-bucket-data.zip"), bucket);
-            OutboxDatabase.run(postgres.access(), Files.readString(release.file("recovery-database.sql")));
+            RecordedNode.loadClusterDatabase(postgres.access(), release, "recovery-database.sql");
             new SampleRecovery(node, postgres.access(), bucket).assertContinues();
         }
     }
 
     @Test
+    @LongTier
     void thisBuildCanBeRecorded(@TempDir Path bucket) throws Exception {
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("recovery-database"));
                 RowlockProcess node = node(postgres)) {

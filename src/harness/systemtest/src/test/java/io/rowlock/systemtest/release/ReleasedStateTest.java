@@ -105,8 +105,11 @@ class ReleasedStateTest {
         try (RecordedNode recorded = new RecordedNode(release)) {
             RowlockProcess node = recorded.withBucket().process();
             SampleState.nodeSettings().forEach(node::set);
-            // The original's value. Without one, the restore of such a backup adds an unlimited retention.
-            node.set("rowlock.broker.log.retention.ms", "604800000");
+            if (release == Release.THIRD) {
+                // The original's value. This backup has no startup settings, so its restore would add an unlimited
+                // retention.
+                node.set("rowlock.broker.log.retention.ms", "604800000");
+            }
             recorded.bucket().assertUndamaged(recorded.bucketDirectory());
             node.run("restore", "--from", SampleBucket.url(recorded.bucketDirectory()), "--nodes", "1")
                     .expectSuccess();

@@ -11,7 +11,8 @@ import java.util.List;
 public enum Release {
     FIRST("d81aebf"),
     SECOND("80f7a89e"),
-    THIRD("18d862f0");
+    THIRD("18d862f0"),
+    FOURTH("960139fc");
 
     private final String commit;
 
