@@ -251,8 +251,6 @@ class ImageTest {
                 Map.entry("QUARKUS_DATASOURCE_USERNAME", postgres.user()),
                 Map.entry("QUARKUS_DATASOURCE_PASSWORD", postgres.password()),
                 Map.entry("ROWLOCK_DATABASE_START_TIMEOUT", "2m"),
-                Map.entry("ROWLOCK_BROKER_DEMOTION_DISK_LATENCY_MS", "0"),
-                Map.entry("ROWLOCK_BROKER_DEMOTION_RESTARTS", "0"),
                 Map.entry("ROWLOCK_BROKER_DEFAULT_REPLICATION_FACTOR", "3"),
                 Map.entry("ROWLOCK_BROKER_MIN_INSYNC_REPLICAS", "2"));
         return Stream.concat(

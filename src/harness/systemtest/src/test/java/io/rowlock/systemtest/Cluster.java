@@ -60,7 +60,7 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
     private final int size;
     private final IntFunction<Map<String, String>> ownSettings;
     private final List<SickDisk> sickDisks = new ArrayList<>();
-    private boolean demotes;
+    private boolean hasSickDisks;
     private IntPredicate demotable = id -> true;
     private @Nullable RowlockCluster processes;
 
@@ -104,19 +104,19 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
         return new Cluster(name, true, NODES, ownSettings);
     }
 
-    /** Turns demotions on with a short probation, and gives the nodes {@link #sickDisks}. */
-    public Cluster withDemotions() {
-        demotes = true;
+    /** Gives the nodes {@link #sickDisks} and a short probation. */
+    public Cluster withSickDisks() {
+        hasSickDisks = true;
         return this;
     }
 
-    /** Like {@link #withDemotions}, but the disks of the other nodes never count as slow. */
-    public Cluster withDemotionsOf(int node) {
+    /** Like {@link #withSickDisks}, for a test that expects only this node to be demoted. The other disks never count as slow. */
+    public Cluster withSickDiskAt(int node) {
         demotable = id -> id == node;
-        return withDemotions();
+        return withSickDisks();
     }
 
-    /** In the order of the nodes. Empty without {@link #withDemotions}, or if this machine does not support them. */
+    /** In the order of the nodes. Empty without {@link #withSickDisks}, or if this machine does not support them. */
     public List<SickDisk> sickDisks() {
         return List.copyOf(sickDisks);
     }
@@ -129,6 +129,7 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
     }
 
     private void prepareForSickness(RowlockProcess node) {
+        // The test would otherwise wait 30 s for each demoted node, and twice as long after a relapse.
         node.set(RowlockCluster.DEMOTION + "probation.ms", "1000");
         RequiredTool.warnUnlessThere(SickDisk.isSupported(), "cc on Linux", "apt-get install gcc");
         if (SickDisk.isSupported()) {
@@ -149,8 +150,7 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
                 ? RowlockCluster.linked(TestServers.freshHome(name), size, TestServers.nodeOptions(), this::settings)
                 : RowlockCluster.direct(TestServers.freshHome(name), size, TestServers.nodeOptions(), this::settings);
         processes.nodes().forEach(node -> node.useJar(firstJar));
-        if (demotes) {
-            processes.enableDemotions();
+        if (hasSickDisks) {
             processes.nodes().forEach(this::prepareForSickness);
             for (int id = 1; id <= size; id++) {
                 if (!demotable.test(id)) {
@@ -196,6 +196,7 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
 
     private Map<String, String> settings(int id) {
         Map<String, String> all = new HashMap<>(ownSettings.apply(id));
+        // Shorter clocks: a new group does not wait for more members, and a test can choose a short session.
         all.put("rowlock.broker.group.initial.rebalance.delay.ms", "0");
         all.put("rowlock.broker.group.min.session.timeout.ms", "500");
         return all;

@@ -69,7 +69,6 @@ public final class SickDiskBenchmark {
     static void onBothBrokers(Consumer<BenchTarget> trial) {
         RowlockCluster rowlock = RowlockCluster.direct(
                 BenchTarget.freshHome("sick-disk-rowlock"), 3, LaunchMode.SAME_HEAP.heap(), id -> Map.of());
-        rowlock.enableDemotions();
         try (BenchTarget target =
                 new BenchTarget("Rowlock", rowlock.nodes(), Optional::empty, MIN_ISR, rowlock::close)) {
             trial.accept(target);

@@ -15,10 +15,7 @@ import java.util.stream.Collectors;
  * {@code rack-1} and so on.
  */
 public final class RowlockCluster implements Brokers, AutoCloseable {
-    /** The setting that turns the balancer on. It is off here, because most tests place their replicas themselves. */
-    public static final String BALANCER = "rowlock.broker.balancer.enable";
-
-    /** Demotions are off here too, because tests kill nodes often and starve them of CPU time. */
+    /** The prefix of the settings for demotions. */
     public static final String DEMOTION = "rowlock.broker.demotion.";
 
     private final Path home;
@@ -88,9 +85,6 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
     private void add(int id, List<String> jvmOptions, Map<String, String> settings) {
         settings.put("rowlock.node-id", Integer.toString(id));
         settings.put("rowlock.rack", "rack-" + id);
-        settings.putIfAbsent(BALANCER, "false");
-        settings.putIfAbsent(DEMOTION + "disk.latency.ms", "0");
-        settings.putIfAbsent(DEMOTION + "restarts", "0");
         postgres.access().nodeSettings().forEach(settings::putIfAbsent);
         RowlockProcess node = RowlockProcess.in(home.resolve("node-" + id), jvmOptions, settings);
         ImageRuntime.ofThisTier().ifPresent(node::useRuntime);
@@ -134,14 +128,6 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
                 link(id, other).cut();
                 link(other, id).cut();
             }
-        }
-    }
-
-    /** Gives the nodes the product's defaults for demotions, from their next start on. */
-    public void enableDemotions() {
-        for (RowlockProcess node : nodes) {
-            node.unset(DEMOTION + "disk.latency.ms");
-            node.unset(DEMOTION + "restarts");
         }
     }
 

@@ -128,11 +128,7 @@ public final class RowlockProcess extends ServerProcess {
     }
 
     private List<String> properties() {
-        // An earlier release rejects the settings of the balancer and of demotions.
         return settings.entrySet().stream()
-                .filter(setting -> jar.equals(ProjectLayout.nodeJar())
-                        || !(setting.getKey().equals(RowlockCluster.BALANCER)
-                                || setting.getKey().startsWith(RowlockCluster.DEMOTION)))
                 .map(setting -> "-D" + setting.getKey() + "=" + setting.getValue())
                 .toList();
     }

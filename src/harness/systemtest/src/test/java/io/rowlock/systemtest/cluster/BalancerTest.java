@@ -56,10 +56,10 @@ class BalancerTest {
                 id -> Map.of(
                         "rowlock.broker.group.initial.rebalance.delay.ms", "0",
                         "rowlock.broker.balancer.check.interval.ms", "300",
+                        // The nodes share the machine's disk, which may be nearly full.
                         "rowlock.broker.balancer.disk.percent", "100"));
         for (int id = 0; id < 4; id++) {
             node(id).set("rowlock.node-id", Integer.toString(id));
-            node(id).unset(RowlockCluster.BALANCER);
         }
     }
 

@@ -31,7 +31,7 @@ class RandomFaultsTest {
     @RegisterExtension
     @Order(2)
     static final Cluster cluster =
-            Cluster.linked("random-faults", disks::settings).withDemotions();
+            Cluster.linked("random-faults", disks::settings).withSickDisks();
 
     private final Timeline timeline = new Timeline();
 

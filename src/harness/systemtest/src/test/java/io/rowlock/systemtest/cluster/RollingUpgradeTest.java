@@ -20,12 +20,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -66,9 +62,6 @@ class RollingUpgradeTest {
     void nodesAreUpgradedRestartedAndRolledBackUnderLoad(Release release) throws Exception {
         cluster.start(() -> ReleasedNode.jar(release));
         Path released = ReleasedNode.jar(release);
-        if (release.isAtLeast(Release.THIRD)) {
-            turnBalancerOff();
-        }
         topic = Clients.topic(cluster, "upgraded", REPLICAS, TOPIC_SETTINGS);
         boolean hasFeatures = release.isAtLeast(Release.SECOND);
         List<String> releasedLevels = hasFeatures ? awaitAllFeatures() : List.of();
@@ -97,16 +90,6 @@ class RollingUpgradeTest {
                 finishAndTurnFeaturesOn(released, work);
             }
             work.finish();
-        }
-    }
-
-    /** The test chooses the leaders itself, and a released node starts without the setting that turns its balancer off. */
-    private void turnBalancerOff() throws Exception {
-        ConfigResource allNodes = new ConfigResource(ConfigResource.Type.BROKER, "");
-        AlterConfigOp off = new AlterConfigOp(new ConfigEntry("balancer.enable", "false"), AlterConfigOp.OpType.SET);
-        awaitAllFeatures();
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
-            admin.incrementalAlterConfigs(Map.of(allNodes, List.of(off))).all().get();
         }
     }
 

@@ -27,7 +27,7 @@ class SickDiskTest {
     private static final String OUTSIDE_ISRS = "left the ISR, because it is demoted: ";
 
     @RegisterExtension
-    static final Cluster cluster = Cluster.direct("sick-disk").withDemotionsOf(1);
+    static final Cluster cluster = Cluster.direct("sick-disk").withSickDiskAt(1);
 
     @Test
     void slowSyncs() {

@@ -10,7 +10,6 @@ import io.rowlock.systemtest.PostgresPair;
 import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.Transactions;
 import io.rowlock.systemtest.process.PostgresAccess;
-import io.rowlock.systemtest.process.RowlockCluster;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
@@ -57,9 +56,6 @@ class LostCommitsTest {
     private RowlockProcess node(int id) {
         RowlockProcess node = TestServers.node("lost-commits-" + id, access.nodeSettings());
         node.set("rowlock.node-id", Integer.toString(id));
-        node.set("rowlock.broker.balancer.enable", "false");
-        node.set(RowlockCluster.DEMOTION + "disk.latency.ms", "0");
-        node.set(RowlockCluster.DEMOTION + "restarts", "0");
         return node;
     }
 
