@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests a rolling upgrade from each release. Three nodes are upgraded one at a time while producers and a group use them.
@@ -57,7 +57,7 @@ class RollingUpgradeTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Release.class)
+    @MethodSource("io.rowlock.systemtest.release.ReleasedNode#ofThisTier")
     @Timeout(1800)
     void nodesAreUpgradedRestartedAndRolledBackUnderLoad(Release release) throws Exception {
         cluster.start(() -> ReleasedNode.jar(release));

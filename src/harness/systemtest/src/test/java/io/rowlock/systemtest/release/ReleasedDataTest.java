@@ -108,7 +108,7 @@ class ReleasedDataTest {
 
     /** The files of an embedded PostgreSQL are too large to check in, so the release's own node writes them. */
     @ParameterizedTest
-    @EnumSource(Release.class)
+    @MethodSource("io.rowlock.systemtest.release.ReleasedNode#ofThisTier")
     @SafetyTier
     @Timeout(3600)
     void aNodeOpensTheDirectoryOfAKilledReleaseWithItsEmbeddedPostgres(Release release) throws Exception {

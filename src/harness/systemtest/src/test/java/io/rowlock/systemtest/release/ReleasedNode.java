@@ -4,6 +4,7 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.project.RequiredTool;
+import io.rowlock.testkit.tier.Tier;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,11 @@ public final class ReleasedNode {
     private static final Duration BUILD_TIMEOUT = Duration.ofMinutes(30);
 
     private ReleasedNode() {}
+
+    /** The releases whose nodes this tier runs. Each takes minutes to build, so the safety tier runs only the newest. */
+    public static List<Release> ofThisTier() {
+        return Tier.isSafety() ? List.of(Release.newest()) : List.of(Release.values());
+    }
 
     /** The first call on a machine builds the release. Without the release in git, the test is skipped, or fails on CI. */
     public static Path jar(Release release) {

@@ -10,7 +10,7 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
-import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests that 1.0.0 continues a table whose position has only an upper bound of its leader epoch. That release stores no bounds. */
-@SafetyTier
+@LongTier
 class SinkRollbackTest {
     private static final String POSITION =
             "SELECT next_offset || CASE WHEN leader_epoch < -1 THEN ' bound' ELSE '' END FROM rowlock.sink_position";
