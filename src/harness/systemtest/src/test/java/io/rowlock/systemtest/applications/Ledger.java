@@ -33,7 +33,8 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
 
     private static final String CREDIT = "credit";
 
-    private final LedgerApplication application;
+    private final LedgerApplication debitApplication;
+    private final LedgerApplication creditApplication;
     private final List<LedgerService> services = new CopyOnWriteArrayList<>();
     private final List<TcpProxy> proxies = new ArrayList<>();
     private final Map<Integer, Link> sourceLinks = new ConcurrentHashMap<>();
@@ -41,8 +42,9 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
     private DatabaseServer creditServer;
     private PostgresAccess creditOwner;
 
-    Ledger(LedgerApplication application) {
-        this.application = application;
+    Ledger(LedgerApplication debitApplication, LedgerApplication creditApplication) {
+        this.debitApplication = debitApplication;
+        this.creditApplication = creditApplication;
     }
 
     @Override
@@ -95,8 +97,8 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
         String debited = topic(cluster, "debited");
         String credited = topic(cluster, "credited");
         services.add(new LedgerService(
-                application, "debit", cluster.processes().database(), "postgres", cluster, transfers, debited));
-        services.add(new LedgerService(application, CREDIT, creditServer, CREDIT, cluster, debited, credited));
+                debitApplication, "debit", cluster.processes().database(), "postgres", cluster, transfers, debited));
+        services.add(new LedgerService(creditApplication, CREDIT, creditServer, CREDIT, cluster, debited, credited));
         return transfers;
     }
 
@@ -105,10 +107,6 @@ final class Ledger implements BeforeAllCallback, AfterAllCallback {
                 .mapToObj(partition -> List.of(1 + partition % 3, 1 + (partition + 1) % 3, 1 + (partition + 2) % 3))
                 .toList();
         return Clients.topic(cluster, stem, replicas, Map.of("min.insync.replicas", "2"));
-    }
-
-    LedgerApplication application() {
-        return application;
     }
 
     LedgerService debit() {

@@ -138,8 +138,8 @@ final class LedgerScenario {
         await(
                 "the group has lost " + zombie.name,
                 () -> hasMembers(service, 1)
-                        || (ledger.application() == LedgerApplication.SPRING && service.number(successorWaits) > 0));
-        boolean hasTakenOver = ledger.application() != LedgerApplication.SPRING || hasMembers(service, 1);
+                        || (service.application == LedgerApplication.SPRING && service.number(successorWaits) > 0));
+        boolean hasTakenOver = service.application != LedgerApplication.SPRING || hasMembers(service, 1);
         await(
                 "the successor waits, or the transaction has ended",
                 () -> service.number(successorWaits) > 0 || service.number(isInTransaction) == 0);

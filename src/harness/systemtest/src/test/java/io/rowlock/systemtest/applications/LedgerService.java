@@ -15,6 +15,7 @@ final class LedgerService implements AutoCloseable {
     /** {@code debit} or {@code credit}, which is also the group id. */
     final String side;
 
+    final LedgerApplication application;
     final DatabaseServer server;
     final String input;
     final String output;
@@ -31,6 +32,7 @@ final class LedgerService implements AutoCloseable {
             Cluster cluster,
             String input,
             String output) {
+        this.application = application;
         this.side = side;
         this.server = server;
         this.database = database;

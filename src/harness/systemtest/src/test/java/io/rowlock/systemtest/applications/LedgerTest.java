@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the {@link LedgerScenario} with services on Quarkus. */
+/** Runs the {@link LedgerScenario} with Spring Boot in the cluster's database, and Quarkus in an attached one. */
 @SafetyTier
 class LedgerTest {
 
     @RegisterExtension
     @Order(1)
-    static final Ledger ledger = new Ledger(LedgerApplication.QUARKUS);
+    static final Ledger ledger = new Ledger(LedgerApplication.SPRING, LedgerApplication.QUARKUS);
 
     @RegisterExtension
     @Order(2)

@@ -49,7 +49,7 @@ class PatroniTest {
 
     @Test
     void withASynchronousStandbyNothingIsLostOrRepeated() throws IOException {
-        Ledger ledger = new Ledger(LedgerApplication.QUARKUS);
+        Ledger ledger = new Ledger(LedgerApplication.QUARKUS, LedgerApplication.QUARKUS);
         try (Patroni patroni = new Patroni(true)) {
             patroni.start();
             ledger.createCreditDatabase(patroni);
