@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.client.ProducerFencedException;
 import io.rowlock.embedded.EmbeddedBroker;
-import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -51,7 +50,6 @@ class RowlockTransactionsTest extends TransactionsContract {
     }
 
     @Test
-    @LongTier
     void anAbortDropsTheRecordsThatAreAlreadyBuffered(EmbeddedBroker broker) {
         new Topics(broker).write("topic", Topics.numbers(0, 15));
         try (Application application = Application.start(processor(broker), Out.class, RecordCopier.class)) {
@@ -83,7 +81,6 @@ class RowlockTransactionsTest extends TransactionsContract {
     }
 
     @Test
-    @LongTier
     void aTransactionCannotCommitRecordsOfPartitionsThatHaveMoved(EmbeddedBroker broker) {
         Topics topics = new Topics(broker);
         topics.write("topic", Topics.numbers(0, 10));
@@ -113,7 +110,6 @@ class RowlockTransactionsTest extends TransactionsContract {
     }
 
     @Test
-    @LongTier
     void aFencedChannelFailsItsTransactionsAndLiveness(EmbeddedBroker broker) {
         Map<String, String> config = writer(broker);
         try (Application old = Application.start(config, Out.class)) {
@@ -130,7 +126,6 @@ class RowlockTransactionsTest extends TransactionsContract {
     }
 
     @Test
-    @LongTier
     void aChannelThatCommitsOffsetsItselfStopsWithTheReason(EmbeddedBroker broker) {
         new Topics(broker).write("topic", "a");
         try (Application application = Application.start(
@@ -143,7 +138,6 @@ class RowlockTransactionsTest extends TransactionsContract {
     }
 
     @Test
-    @LongTier
     void transactionsWithoutATransactionalIdFailTheStart(EmbeddedBroker broker) {
         Map<String, String> config = writer(broker);
         config.remove("mp.messaging.outgoing.out.transactional.id");
@@ -152,7 +146,6 @@ class RowlockTransactionsTest extends TransactionsContract {
     }
 
     @Test
-    @LongTier
     void aTransactionalChannelNacksMessagesOutsideATransaction(EmbeddedBroker broker) {
         try (Application application = Application.start(writer(broker), OutgoingContract.Writer.class)) {
             assertThatThrownBy(() -> application

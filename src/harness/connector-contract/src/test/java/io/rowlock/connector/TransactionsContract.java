@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
-import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -155,7 +154,6 @@ abstract class TransactionsContract {
     }
 
     @Test
-    @LongTier
     void batchesAreProcessedExactlyOnceDespiteAborts(EmbeddedBroker broker) {
         new Topics(broker).write("topic", Topics.numbers(0, 20));
         try (Application application = Application.start(

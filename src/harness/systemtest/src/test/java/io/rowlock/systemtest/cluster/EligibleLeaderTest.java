@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Cluster;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests eligible leader replicas (KIP-966). All replicas of a partition die in turn, and one that did not die last
  * comes back.
  */
-@LongTier
+@SafetyTier
 class EligibleLeaderTest {
     private static final int RECORDS = 100;
 

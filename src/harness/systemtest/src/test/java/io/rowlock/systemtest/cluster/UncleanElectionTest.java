@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Cluster;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests unclean leader election. If a topic allows it, a partition continues without its last ISR member, and so does
  * an idempotent producer.
  */
-@LongTier
+@SafetyTier
 class UncleanElectionTest {
     private static final int RECORDS = 20;
     private static final String IN_SYNC = "SELECT cardinality(in_sync_replicas) FROM rowlock.topic_partition";

@@ -10,7 +10,7 @@ import io.rowlock.systemtest.NumberedRecords;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests restoring PostgreSQL from a backup taken before leaders and ISRs changed. No acknowledged record is lost or
  * duplicated, and the cluster recovers by itself.
  */
-@LongTier
+@SafetyTier
 class RestoredPostgresTest {
     private static final List<List<Integer>> REPLICAS = List.of(
             List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2), List.of(1, 3, 2), List.of(2, 1, 3), List.of(3, 2, 1));

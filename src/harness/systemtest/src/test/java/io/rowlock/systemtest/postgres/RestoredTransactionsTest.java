@@ -6,7 +6,7 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Cluster;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Restores PostgreSQL to before a commit whose marker has reached only one of its two partitions. */
-@LongTier
+@SafetyTier
 class RestoredTransactionsTest {
 
     @RegisterExtension

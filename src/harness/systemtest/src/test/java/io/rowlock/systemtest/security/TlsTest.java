@@ -13,7 +13,7 @@ import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.RequiredTool;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the TLS listeners of real nodes, with keys from Quarkus' TLS registry. */
-@LongTier
+@SafetyTier
 class TlsTest {
     private final TestCertificate authority = TestCertificate.authority("CN=authority");
 

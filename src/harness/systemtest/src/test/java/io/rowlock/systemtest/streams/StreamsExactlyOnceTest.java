@@ -6,7 +6,7 @@ import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.streams.StreamsInput.Kind;
-import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         client = "Kafka Streams",
         version = "4.4.0",
         what = "the same topology with `exactly_once_v2`; exact results after application and broker were killed")
-@LongTier
+@SafetyTier
 class StreamsExactlyOnceTest {
     private static final int KILLS = Integer.getInteger("rowlock.systemtest.streams-kills", 1);
     private static final String APPLICATION = "exact";
