@@ -35,6 +35,9 @@ public final class FailoverBenchmark {
     private static final int NODES = 3;
     private static final List<String> JVM_OPTIONS = List.of("-Xmx1g");
 
+    /** A series hits the same nodes many times. Each run needs all three, and would otherwise wait for a probation. */
+    private static final Map<String, String> SETTINGS = Map.of(RowlockCluster.DEMOTION + "restarts", "0");
+
     private FailoverBenchmark() {}
 
     public static void run(String... arguments) throws IOException {
@@ -101,7 +104,7 @@ public final class FailoverBenchmark {
     }
 
     private static RowlockCluster direct(String name) {
-        RowlockCluster cluster = RowlockCluster.direct(home(name), NODES, JVM_OPTIONS, id -> Map.of());
+        RowlockCluster cluster = RowlockCluster.direct(home(name), NODES, JVM_OPTIONS, id -> SETTINGS);
         start(cluster::start, cluster::close);
         return cluster;
     }
@@ -132,7 +135,7 @@ public final class FailoverBenchmark {
     }
 
     private static FailoverScenario.Running cut() {
-        RowlockCluster cluster = RowlockCluster.linked(home("cut"), NODES, JVM_OPTIONS, id -> Map.of());
+        RowlockCluster cluster = RowlockCluster.linked(home("cut"), NODES, JVM_OPTIONS, id -> SETTINGS);
         start(cluster::start, cluster::close);
         IntConsumer cut = id -> {
             cluster.isolate(id);

@@ -44,6 +44,7 @@ final class SampleRecovery {
         node.set("rowlock.object-storage.backup-retention", "3650d");
         node.set("rowlock.broker.log.erasure.interval.ms", "1000");
         node.set("rowlock.broker.log.segment.delete.delay.ms", "100");
+        // The open producer would otherwise re-create the deleted topic, whose name the restore needs.
         node.set("rowlock.broker.auto.create.topics.enable", "false");
     }
 
