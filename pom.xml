@@ -599,6 +599,8 @@
               <!-- AWS's SDK must not query the machine's metadata service, neither in a test nor in a node that it starts. -->
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
             </environmentVariables>
+            <!-- These could select a second collector, and make each JVM print a line that tests of output do not expect. -->
+            <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>

@@ -2,7 +2,9 @@ package io.rowlock.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +27,9 @@ class EqualToKafkaTest {
     }
 
     @Test
-    void everySchemaWithVersionsHasAMessage() throws IOException {
+    void everySchemaWithVersionsHasAMessage() throws IOException, URISyntaxException {
         List<String> expected = new ArrayList<>();
-        String jar =
-                Errors.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        File jar = new File(Errors.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         try (ZipFile zip = new ZipFile(jar)) {
             for (ZipEntry entry : zip.stream().toList()) {
                 if (entry.getName().matches("common/message/.*\\.json")) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(600)
@@ -405,9 +406,14 @@ class EmbeddedPostgresTest {
                 .isNotEqualTo(processGroup(ProcessHandle.current().pid()));
     }
 
-    private static String processGroup(long pid) throws IOException {
+    private static long processGroup(long pid) throws IOException {
+        if (!OS.LINUX.isCurrentOs()) {
+            List<String> ps = List.of("/bin/ps", "-o", "pgid=", "-p", Long.toString(pid));
+            return Long.parseLong(PostgresCommand.run(ps, LIMIT).output().strip());
+        }
+        // A minimal Linux has no ps.
         String stat = Files.readString(Path.of("/proc/" + pid + "/stat"));
-        return stat.substring(stat.lastIndexOf(')') + 2).split(" ")[2];
+        return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[2]);
     }
 
     @Test

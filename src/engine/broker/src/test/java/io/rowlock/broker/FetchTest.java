@@ -37,6 +37,8 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Fetching, byte by byte as a client sees it: sessions, long polls, limits. */
 class FetchTest extends OnOneBroker {
@@ -429,6 +431,7 @@ class FetchTest extends OnOneBroker {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads /proc")
     void aConnectionThatDiesKeepsNoFileOpen() throws Exception {
         UUID id = client().create("held", 1, Map.of("segment.bytes", "1048576"));
         for (int i = 0; i < 12; i++) {

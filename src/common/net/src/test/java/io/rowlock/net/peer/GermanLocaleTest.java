@@ -23,10 +23,13 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real errors of the operating system, in a JVM whose C library speaks German. */
 @Timeout(300)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs glibc")
 class GermanLocaleTest {
 
     private static final Path CATALOG = Path.of("/usr/share/locale/de/LC_MESSAGES/libc.mo");
