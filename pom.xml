@@ -155,8 +155,6 @@
     <test.groups>!safety &amp; !long</test.groups>
     <!-- Replaces test.groups in the modules whose unmarked tests belong to the safety tier. -->
     <harness.groups>default &amp; !safety &amp; !long</harness.groups>
-    <!-- Replaces skipTests in the modules with simulations, which .ci/run tests beside the others. -->
-    <engine.skipTests>false</engine.skipTests>
   </properties>
 
   <dependencyManagement>

@@ -15,7 +15,6 @@
   <description>The engine: Kafka's wire protocol and APIs, and the assembly of all parts</description>
 
   <properties>
-    <skipTests>${engine.skipTests}</skipTests>
     <test.forks>${simulation.forks}</test.forks>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>

@@ -15,7 +15,6 @@
   <description>The coordinators of groups, transactions and share-partitions</description>
 
   <properties>
-    <skipTests>${engine.skipTests}</skipTests>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>
 

@@ -15,7 +15,6 @@
   <description>One partition's log on disk</description>
 
   <properties>
-    <skipTests>${engine.skipTests}</skipTests>
     <test.forks>2</test.forks>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>

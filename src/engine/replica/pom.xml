@@ -15,7 +15,6 @@
   <description>The replicas of a node's partitions, and their replication</description>
 
   <properties>
-    <skipTests>${engine.skipTests}</skipTests>
     <test.tuning>${simulation.tuning}</test.tuning>
   </properties>
 

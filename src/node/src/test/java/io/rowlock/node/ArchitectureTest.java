@@ -11,15 +11,18 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.net.VertxInternals;
 import io.rowlock.testkit.project.PackageCycles;
+import io.rowlock.testkit.tier.SafetyTier;
 
 /** The architecture rules, checked on every class that runs in a node. */
 @AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.ProductionClasses.class)
+@ArchTag("safety") // ArchUnit's engine ignores @SafetyTier.
 class ArchitectureTest {
 
     /** Excludes tests and the test kit, whether packaged or not. */

@@ -7,10 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Damaged messages give a value or a MalformedMessageException, and never more memory than their bytes account for. */
+@Tag("safety") // The module with @SafetyTier depends on this one.
 class MalformedInputTest {
     private static final int CASES_PER_VERSION = 100;
     private static final int CUTS_PER_VERSION = 60;

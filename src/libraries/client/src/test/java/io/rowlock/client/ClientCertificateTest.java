@@ -9,6 +9,7 @@ import io.rowlock.net.tls.PemKeys;
 import io.rowlock.testkit.CertManagerForm;
 import io.rowlock.testkit.CertManagerForm.Secret;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client presents a certificate from each form that cert-manager writes. */
+@SafetyTier
 class ClientCertificateTest {
 
     private static final int FLIGHTS = 20;

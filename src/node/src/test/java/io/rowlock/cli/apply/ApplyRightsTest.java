@@ -7,12 +7,14 @@ import static io.rowlock.cli.apply.Yaml.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.cli.CommandRun;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@SafetyTier
 class ApplyRightsTest extends OnAFreshNode {
 
     private static final String SCRAM = "authentication: {type: scram-sha-512}, ";

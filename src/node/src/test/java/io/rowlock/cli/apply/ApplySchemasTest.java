@@ -4,8 +4,10 @@ import static io.rowlock.cli.apply.Yaml.own;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.cli.schema.LocalRegistry;
+import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.Test;
 
+@SafetyTier
 class ApplySchemasTest extends OnAFreshNode {
 
     private static final String MONEY = record("Money", "{\"name\":\"cents\",\"type\":\"long\"}");

@@ -6,12 +6,14 @@ import static io.rowlock.cli.apply.Yaml.topic;
 import static io.rowlock.cli.apply.Yaml.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@SafetyTier
 class ApplyTopicsTest extends OnAFreshNode {
 
     private static final String ORDERS = topic("orders", "partitions: 2, replicas: 1, config: {retention.ms: 30d}");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.security.sasl.SaslBroker;
 import io.rowlock.cli.CommandRun;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
+@SafetyTier
 class ExportTest extends OnAFreshNode {
 
     private static final List<String> ODD_NAMES = List.of(

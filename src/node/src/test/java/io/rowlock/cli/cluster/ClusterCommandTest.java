@@ -8,6 +8,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves replicas between four brokers in this process. Each broker has a rack of its own. */
+@SafetyTier
 class ClusterCommandTest {
 
     private static final String OWN_RATE = "leader.replication.throttled.rate";

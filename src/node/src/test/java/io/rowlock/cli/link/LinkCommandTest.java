@@ -7,6 +7,7 @@ import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.cli.OnOneNode;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Each test has its own link, and a topic with the link's name. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
+@SafetyTier
 class LinkCommandTest extends OnOneNode {
 
     private ClusterInProcess source;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.security.sasl.SaslBroker;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SafetyTier
 class ProfileCommandTest {
 
     private static final String PASSWORD = " s3cret \"\u00e4\\n\";";

@@ -11,6 +11,7 @@ import io.rowlock.cli.registry.SchemaSource;
 import io.rowlock.cli.session.Connection;
 import io.rowlock.schema.SchemaType;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class SchemaCommandTest extends OnOneNode {
 
     private static final String ORDER = """

@@ -3,10 +3,12 @@ package io.rowlock.cli.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.cli.OnOneNode;
+import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SafetyTier
 class QuotaCommandTest extends OnOneNode {
 
     @Test

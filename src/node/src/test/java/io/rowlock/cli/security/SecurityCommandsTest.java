@@ -13,6 +13,7 @@ import io.rowlock.net.tls.ServerTls;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SafetyTier
 class SecurityCommandsTest {
 
     private static final String ODD_PASSWORD = "p\u00e4ss \"w\\ord\";";

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.cli.CommandRun;
 import io.rowlock.cli.OnOneNode;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SafetyTier
 class TopicCommandTest extends OnOneNode {
 
     @Test

@@ -6,6 +6,7 @@ import io.rowlock.node.command.Version;
 import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The node as its operator meets it: how it starts, refuses to start, ends, and comes back. */
 @Timeout(1_800)
+@SafetyTier
 class NodeProcessIT {
 
     private static final String REGISTRATION_OF_ANOTHER_DIRECTORY = """

@@ -7,6 +7,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.internal.OutOfDirectMemoryError;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each case is a JVM of its own. */
+@SafetyTier
 class OutOfMemoryExitTest {
 
     private static final int SURVIVED = 42;

@@ -14,6 +14,7 @@ import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.store.database.Pools;
 import io.rowlock.store.metadata.TestDatabase;
 import io.rowlock.store.schema.SchemaMigration;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 @Timeout(600)
+@SafetyTier
 class SchemaMigrationTest {
 
     @TempDir

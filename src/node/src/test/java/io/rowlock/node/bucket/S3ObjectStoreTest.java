@@ -14,6 +14,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.testkit.port.FreePorts;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The requests of the S3 adapter, and its handling of responses that a healthy server does not send. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SafetyTier
 class S3ObjectStoreTest {
 
     private static final String ACCESS_KEY = "the-access-key";

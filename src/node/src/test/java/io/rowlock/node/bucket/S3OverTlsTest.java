@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The S3 adapter with an HTTPS endpoint. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@SafetyTier
 class S3OverTlsTest {
 
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";

@@ -21,6 +21,7 @@ import io.rowlock.registry.rules.ImportPlan;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SchemaReference;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -37,6 +38,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@SafetyTier
 class SchemaCopierTest {
 
     private static final String ALL = "/schemas?deleted=true";

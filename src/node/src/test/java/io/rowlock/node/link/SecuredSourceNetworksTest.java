@@ -19,6 +19,7 @@ import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.MetadataRequest;
 import io.rowlock.protocol.message.MetadataResponse;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SafetyTier
 class SecuredSourceNetworksTest {
 
     private final Vertx vertx = Vertx.vertx();

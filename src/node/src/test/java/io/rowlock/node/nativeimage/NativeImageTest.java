@@ -3,6 +3,7 @@ package io.rowlock.node.nativeimage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.io.IOException;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the rules for a native executable on every module of the node, without GraalVM. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class NativeImageTest {
 
     private static final String INITIALIZER_ADVICE = """

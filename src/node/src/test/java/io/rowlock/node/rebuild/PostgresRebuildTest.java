@@ -32,6 +32,7 @@ import io.rowlock.store.jdbc.DatabaseContents;
 import io.rowlock.store.metadata.PostgresMetadataStore;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
+import io.rowlock.testkit.tier.SafetyTier;
 import jakarta.inject.Inject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.Test;
 
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
+@SafetyTier
 class PostgresRebuildTest {
 
     private static final long SEEN = 5_000;

@@ -25,6 +25,7 @@ import io.rowlock.ports.SystemClock;
 import io.rowlock.protocol.MessageWriter;
 import io.rowlock.protocol.TransferableRecords;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A listener with one event loop, on each TLS engine. */
 @Timeout(120)
+@SafetyTier
 class TlsEnginesTest {
     private static final Duration DAY = Duration.ofDays(1);
 

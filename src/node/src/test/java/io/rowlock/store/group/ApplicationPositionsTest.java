@@ -9,6 +9,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
+import io.rowlock.testkit.tier.SafetyTier;
 import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -25,6 +26,7 @@ import org.postgresql.util.PSQLWarning;
 /** Tests {@code rowlock.consume} in an application's database. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
+@SafetyTier
 class ApplicationPositionsTest extends ConsumeContract {
 
     private static final UUID PROMOTED = new UUID(8, 8);

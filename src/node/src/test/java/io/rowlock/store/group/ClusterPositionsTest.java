@@ -36,6 +36,7 @@ import io.rowlock.store.coordinator.PostgresCoordinatorStore;
 import io.rowlock.store.metadata.PostgresMetadataStore;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests {@code rowlock.consume} in the cluster's database, together with the stores. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
+@SafetyTier
 class ClusterPositionsTest extends ConsumeContract {
 
     private static final OffsetKey KEY = new OffsetKey("g", TOPIC, 0);

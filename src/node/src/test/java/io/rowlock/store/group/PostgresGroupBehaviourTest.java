@@ -27,6 +27,7 @@ import io.rowlock.store.coordinator.PostgresCoordinatorStore;
 import io.rowlock.store.metadata.PostgresMetadataStore;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Timeout;
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)
+@SafetyTier
 class PostgresGroupBehaviourTest {
 
     private static final String OF_COMMITS = " FROM pg_stat_user_tables WHERE relname = 'committed_offset'";

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.PollHints;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemScheduler;
 import io.rowlock.store.database.Failover;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(180)
+@SafetyTier
 class ChangeNotificationsTest {
 
     private static final String LISTENERS =

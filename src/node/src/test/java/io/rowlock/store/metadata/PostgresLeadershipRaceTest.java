@@ -20,6 +20,7 @@ import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Timeout;
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
 @Timeout(600)
+@SafetyTier
 class PostgresLeadershipRaceTest {
 
     private static final int NODES = 6;

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RecoveryContract;
 import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.testkit.tier.SafetyTier;
 import jakarta.inject.Inject;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the recovery contract on PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
+@SafetyTier
 class PostgresRecoveryTest extends RecoveryContract<PostgresMetadataStore> {
 
     private final AgroalDataSource dataSource;

@@ -13,6 +13,7 @@ import io.rowlock.http.HttpFixture.Server;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.testkit.LoggedWarnings;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Logins on a secured cluster of 2 nodes. */
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class HttpLoginTest {
 
     private static final String PASSWORD = "pass:wörd";

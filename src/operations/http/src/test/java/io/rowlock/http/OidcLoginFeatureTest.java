@@ -3,6 +3,7 @@ package io.rowlock.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.http.HttpFixture.Server;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@SafetyTier
 class OidcLoginFeatureTest implements OidcProvider {
 
     private static final String CONSOLE = "https://rowlock.example/console/";

@@ -11,6 +11,7 @@ import io.rowlock.registry.store.RegistryFile;
 import io.rowlock.registry.store.RegistryImage;
 import io.rowlock.registry.store.SchemaEntry;
 import io.rowlock.registry.store.VersionEntry;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several nodes on one store, which fails and is restored. No node receives notifications. */
 @Timeout(120)
+@SafetyTier
 class ReplicationTest {
 
     private final FaultyStore store = new FaultyStore();

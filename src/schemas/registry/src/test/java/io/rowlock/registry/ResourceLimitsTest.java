@@ -15,6 +15,7 @@ import io.rowlock.registry.store.SchemaEntry;
 import io.rowlock.registry.store.SchemaReference;
 import io.rowlock.registry.store.VersionEntry;
 import io.rowlock.schema.SchemaType;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The bounds on the registry's memory and on the time of a request. */
 @Timeout(120)
+@SafetyTier
 class ResourceLimitsTest {
 
     private final FaultyStore store = new FaultyStore();

@@ -3,6 +3,7 @@ package io.rowlock.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fuzzes the REST API, the three parsers, the checks and the decoders in a JVM with half the heap of a small node. */
+@SafetyTier
 class SmallHeapTest {
 
     @Test

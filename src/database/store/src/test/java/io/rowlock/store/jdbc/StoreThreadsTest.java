@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.postgres.EmbeddedPostgres;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Retries and callbacks for transactions that fail for external reasons. */
 @Timeout(180)
+@SafetyTier
 class StoreThreadsTest {
 
     @TempDir

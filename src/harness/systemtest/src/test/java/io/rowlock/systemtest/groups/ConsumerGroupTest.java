@@ -9,7 +9,6 @@ import io.rowlock.systemtest.OffsetLedger;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.DefaultTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "groups of the classic protocol with every assignor")
-@DefaultTier
 class ConsumerGroupTest {
     private static final String RANGE = "org.apache.kafka.clients.consumer.RangeAssignor";
     private static final String ROUND_ROBIN = "org.apache.kafka.clients.consumer.RoundRobinAssignor";

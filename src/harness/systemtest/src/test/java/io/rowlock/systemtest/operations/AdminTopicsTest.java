@@ -6,7 +6,6 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.DefaultTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests creating, describing and deleting topics with the stock admin client. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "topics created, described and deleted")
-@DefaultTier
 class AdminTopicsTest {
     private final ServerProcess server;
     private final Admin admin;

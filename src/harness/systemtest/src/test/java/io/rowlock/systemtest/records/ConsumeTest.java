@@ -8,7 +8,6 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.DefaultTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a stock consumer that assigns and seeks: every position, every limit, and waiting for new records. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "consumers that assign and seek")
-@DefaultTier
 class ConsumeTest {
     /** {@code count} records "0", "1", ... with timestamps 1000, 1010, ..., {@code perBatch} in each batch. */
     private static TopicPartition filled(ServerProcess server, int count, int perBatch, String codec) {

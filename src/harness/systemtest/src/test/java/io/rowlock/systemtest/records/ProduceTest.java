@@ -7,7 +7,6 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.tier.DefaultTier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a stock consumer receives exactly what a stock producer sends. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "kafka-clients", version = "4.4.0", what = "producers: idempotent ones, all codecs, every acks")
-@DefaultTier
 class ProduceTest {
     /** Bytes of a batch with one record without key and headers, beside a value of about a megabyte: 61 of batch header, 11 of record. */
     private static final int OVERHEAD_OF_ONE_BIG_RECORD = 72;

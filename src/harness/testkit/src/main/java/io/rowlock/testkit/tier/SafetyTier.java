@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Runs a test in the safety tier, which CI runs after the default tier. For slow tests of durability, exactly-once and access. */
+/** Runs a test in the safety tier, which CI runs after the default tier. For tests that take over a few seconds. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Tag("safety")

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Routes;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.ext.web.Router;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 
 /** Callers that exceed a quota or wait for a worker. */
+@SafetyTier
 class ApiOverloadTest extends OnOneNode {
 
     private static final int WORKERS = 8;

@@ -5,6 +5,7 @@ import static io.rowlock.http.api.ApiClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.http.HttpFixture;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @SuppressWarnings("NullAway.Init")
+@SafetyTier
 class ApiRightsTest extends OnOneNode {
 
     private static final String ACL =

@@ -9,6 +9,7 @@ import io.rowlock.broker.telemetry.Otlp;
 import io.rowlock.broker.telemetry.PushedMetrics;
 import io.rowlock.broker.telemetry.RequestedMetrics;
 import io.rowlock.http.HttpFixture;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads the metrics that clients have pushed to other nodes. */
 @Timeout(120)
+@SafetyTier
 class ClientApiTest {
     private static final RequestedMetrics ALL = new RequestedMetrics(List.of("*"), 300_000);
 

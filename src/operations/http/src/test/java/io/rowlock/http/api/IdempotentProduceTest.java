@@ -11,6 +11,7 @@ import io.rowlock.client.wire.AdminRequest;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.ProduceRequest;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 /** Tests that neither the node's retries nor a client's repeats write a record twice. */
+@SafetyTier
 class IdempotentProduceTest extends OnOneNode {
 
     private String producer(String topic) {

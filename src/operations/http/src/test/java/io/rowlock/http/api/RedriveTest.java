@@ -9,6 +9,7 @@ import io.rowlock.admin.CommandException;
 import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SafetyTier
 class RedriveTest extends OnOneNode {
 
     private static String header(String name, String value) {

@@ -6,9 +6,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import io.rowlock.testkit.project.PackageCycles;
+import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.Test;
 
 /** The architecture rules of the libraries that applications use. */
+@SafetyTier
 class ArchitectureTest {
 
     @Test

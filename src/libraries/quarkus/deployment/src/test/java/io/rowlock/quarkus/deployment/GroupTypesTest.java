@@ -9,6 +9,7 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.IncomingKafkaRecordMetadata;
 import io.rowlock.connector.KafkaTransactions;
 import io.rowlock.quarkus.test.RowlockCompanion;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.smallrye.common.annotation.Identifier;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.annotations.Blocking;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application with a channel of each group type. */
+@SafetyTier
 class GroupTypesTest {
 
     private static final String IN = "mp.messaging.incoming.";

@@ -3,6 +3,7 @@ package io.rowlock.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 
 @SpringBootTest
 @EmbeddedRowlock
+@SafetyTier
 class ExactlyOnceListenerTest {
     private final EmbeddedBroker broker;
     private final JdbcTemplate jdbc;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.spring.OutboxTemplate;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 @SpringBootTest
 @EmbeddedRowlock
+@SafetyTier
 class OutboxTemplateTest {
     private final EmbeddedBroker broker;
     private final OutboxTemplate<String, String> outbox;

@@ -12,6 +12,7 @@ import io.rowlock.http.HttpProblem;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.InitProducerIdResponse;
 import io.rowlock.protocol.message.ProduceResponse.PartitionProduceResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the cases of an idempotent produce that a test cannot cause on a running node. */
+@SafetyTier
 class ProducerLimitsTest {
 
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
