@@ -150,6 +150,8 @@
     <ci.argLine/>
     <!-- How many of a module's test classes run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
+    <!-- The default tier prints failures and each module's totals. The slower tiers also list each class. -->
+    <surefire.printSummary>false</surefire.printSummary>
     <!-- The profiles "safety" and "long" select the other tiers: see docs/contributing/testing.md. -->
     <test.tier>default</test.tier>
     <test.groups>!safety &amp; !long</test.groups>
@@ -796,11 +798,20 @@
       </activation>
       <properties>
         <japicmp.skip>true</japicmp.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <pluginManagement>
           <plugins>
+            <plugin>
+              <groupId>com.diffplug.spotless</groupId>
+              <artifactId>spotless-maven-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>format-is-kept</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
             <plugin>
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
@@ -883,6 +894,7 @@
       <id>safety</id>
       <properties>
         <test.tier>safety</test.tier>
+        <surefire.printSummary>true</surefire.printSummary>
         <test.groups>safety &amp; !long</test.groups>
         <harness.groups>(safety | !default) &amp; !long</harness.groups>
         <simulation.tuning>${light.optimizing.jit} -Xms1g</simulation.tuning>
@@ -897,6 +909,7 @@
       <id>long</id>
       <properties>
         <test.tier>long</test.tier>
+        <surefire.printSummary>true</surefire.printSummary>
         <test.groups>long | safety</test.groups>
         <harness.groups>long | safety | !default</harness.groups>
         <simulation.tuning>${light.optimizing.jit} -Xms1g</simulation.tuning>
