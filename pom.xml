@@ -157,6 +157,11 @@
     <test.groups>!safety &amp; !long</test.groups>
     <!-- Replaces test.groups in the modules whose unmarked tests belong to the safety tier. -->
     <harness.groups>default &amp; !safety &amp; !long</harness.groups>
+    <!-- .ci/run tests one suite by skipping the others. The simulations and the system tests have a module each. -->
+    <skip.modules>false</skip.modules>
+    <skip.simulations>false</skip.simulations>
+    <skip.system>false</skip.system>
+    <skipTests>${skip.modules}</skipTests>
   </properties>
 
   <dependencyManagement>

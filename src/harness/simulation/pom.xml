@@ -15,6 +15,7 @@
   <description>Whole clusters on a simulated disk, clock and network</description>
 
   <properties>
+    <skipTests>${skip.simulations}</skipTests>
     <test.groups>${harness.groups}</test.groups>
     <test.forks>${simulation.forks}</test.forks>
     <test.tuning>${simulation.tuning}</test.tuning>

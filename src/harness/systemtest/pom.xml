@@ -15,6 +15,7 @@
   <description>Stock clients, real processes, faults</description>
 
   <properties>
+    <skipTests>${skip.system}</skipTests>
     <test.groups>${harness.groups}</test.groups>
     <test.forks>3</test.forks>
   </properties>
