@@ -38,7 +38,8 @@ class EventPairsSimulationTest {
     void anApplicationContinuesAfterAnyTwoEvents() throws InterruptedException {
         int count = EVENTS.size();
         Set<List<String>> passed = ConcurrentHashMap.newKeySet();
-        Seeds seeds = Seeds.of(count * count);
+        // Each seed is one pair of events, and every tier runs them all.
+        Seeds seeds = Seeds.of(count * count, count * count);
         seeds.run(
                 seed -> {
                     List<String> events = LongStream.iterate(seed, rest -> rest / count)

@@ -32,7 +32,8 @@ class PostgresStoreModelTest {
     @Test
     @Simulation
     void behavesLikeTheInMemoryStore() throws Exception {
-        Seeds seeds = Seeds.of(8);
+        // The check that every outcome occurs is made for all of these seeds.
+        Seeds seeds = Seeds.of(8, 8);
         Map<String, Integer> happened = new TreeMap<>();
         seeds.runOneAtATime(
                 seed -> {

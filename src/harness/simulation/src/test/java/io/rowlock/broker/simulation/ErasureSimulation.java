@@ -44,7 +44,7 @@ public final class ErasureSimulation extends SeededSimulation {
 
     private static final Pattern VALUE = Pattern.compile("<value \\d+>");
     private static final Pattern LEFTOVER = Pattern.compile("unused directory (\\S+) on node (\\d)");
-    private static final List<Map<String, String>> CONFIGS = List.of(
+    static final List<Map<String, String>> CONFIGS = List.of(
             Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "2000", "delete.retention.ms", "20000"),
             Map.of("cleanup.policy", "compact,delete", "max.compaction.lag.ms", "3000"),
             Map.of(),

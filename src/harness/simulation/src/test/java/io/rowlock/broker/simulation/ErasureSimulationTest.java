@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.SafetyTier;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@SafetyTier
 class ErasureSimulationTest {
     @AutoClose
     final QuietLog quiet = new QuietLog("io.rowlock");
@@ -21,7 +23,8 @@ class ErasureSimulationTest {
     @Test
     @Simulation
     void nothingRemainsOfWhatWasDeletedBeforeTheReportedTime() throws InterruptedException {
-        simulation.assertPasses(8, "final trims", "final tombstones");
+        // Each seed runs one kind of topic, and every tier runs them all.
+        simulation.assertPasses(Seeds.of(8, ErasureSimulation.CONFIGS.size()), "final trims", "final tombstones");
     }
 
     @Test
@@ -35,7 +38,6 @@ class ErasureSimulationTest {
     }
 
     @Test
-    @SafetyTier
     void findsAReplacedRecord() throws Exception {
         simulation.assertFindsAReplacedRecord(ErasureSimulation.RULE, 21);
     }

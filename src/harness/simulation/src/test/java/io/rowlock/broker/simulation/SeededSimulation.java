@@ -26,8 +26,11 @@ public abstract class SeededSimulation implements LongFunction<@Nullable String>
     }
 
     /** Runs the {@link Seeds}, and checks that these events occurred. */
-    public final void assertPasses(int defaultCount, String... expectedEvents) throws InterruptedException {
-        Seeds seeds = Seeds.of(defaultCount);
+    public final void assertPasses(int fullCount, String... expectedEvents) throws InterruptedException {
+        assertPasses(Seeds.of(fullCount), expectedEvents);
+    }
+
+    public final void assertPasses(Seeds seeds, String... expectedEvents) throws InterruptedException {
         EventCounts events = new EventCounts();
         seeds.run(this::run, events::add);
 

@@ -1,5 +1,6 @@
 package io.rowlock.testkit.seed;
 
+import io.rowlock.testkit.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +41,7 @@ public final class Seeds {
     /** The file to which results are appended for {@code src/harness/search-seeds}. */
     static final String REPORT = "rowlock.simulation.report";
 
+    private static final int SAFETY_DIVISOR = 4;
     private static final int STACK_TRACES_MAX = 10;
     private static final int MESSAGE_CHARS_MAX = 200;
     private static final int PROGRESS_EVERY = 5_000;
@@ -75,9 +77,23 @@ public final class Seeds {
         }
     }
 
-    /** The seeds of the calling {@link Simulation}, from 0 on. */
-    public static Seeds of(int defaultCount) {
-        return new Seeds(SimulationName.ofCaller(), defaultCount, System.getProperties());
+    /** The seeds of the calling {@link Simulation}, from 0 on. The safety tier runs the first quarter of them. */
+    public static Seeds of(int fullCount) {
+        return of(fullCount, 1);
+    }
+
+    /**
+     * Like {@link #of(int)}, for a simulation whose first quarter would omit a scenario or a kind of event.
+     *
+     * @param countMin the number of seeds that even the safety tier runs
+     */
+    public static Seeds of(int fullCount, int countMin) {
+        int count = Tier.isSafety() ? safetyCount(fullCount, countMin) : fullCount;
+        return new Seeds(SimulationName.ofCaller(), count, System.getProperties());
+    }
+
+    static int safetyCount(int fullCount, int countMin) {
+        return Math.max(countMin, (fullCount + SAFETY_DIVISOR - 1) / SAFETY_DIVISOR);
     }
 
     /** The number of seeds that have run. */
@@ -85,7 +101,7 @@ public final class Seeds {
         return passed + failures.size();
     }
 
-    /** Whether the run includes all of CI's seeds. Only then may a test require rare events, which other seeds can lack. */
+    /** Whether the run includes all of its tier's seeds. Only then may a test require rare events, which other seeds can lack. */
     public boolean includeTheFixedOnes() {
         return first == 0 && count() >= defaultCount;
     }

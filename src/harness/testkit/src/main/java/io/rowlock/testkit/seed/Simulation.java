@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** A test method that runs {@link Seeds} once. The safety tier runs its fixed seeds, and {@code src/harness/search-seeds} fresh ones. */
+/** A test method that runs {@link Seeds} once. The safety and long tiers run fixed seeds, and {@code src/harness/search-seeds} fresh ones. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)
 @Tag("simulation")

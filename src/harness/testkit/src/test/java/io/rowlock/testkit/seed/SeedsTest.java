@@ -41,6 +41,13 @@ class SeedsTest {
     }
 
     @Test
+    void theSafetyTierRunsAQuarterUnlessTheSimulationNeedsMore() {
+        assertThat(Seeds.safetyCount(600, 1)).isEqualTo(150);
+        assertThat(Seeds.safetyCount(50, 1)).isEqualTo(13);
+        assertThat(Seeds.safetyCount(48, 16)).isEqualTo(16);
+    }
+
+    @Test
     void listsEveryFailingSeed() {
         assertThatThrownBy(() -> seeds(Map.of()).run(SeedsTest::failEveryFifth, passed::add))
                 .isInstanceOf(AssertionError.class)

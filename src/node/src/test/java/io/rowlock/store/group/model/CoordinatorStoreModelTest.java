@@ -86,7 +86,7 @@ class CoordinatorStoreModelTest {
     @Test
     @Simulation
     void behavesLikeTheInMemoryStores() throws InterruptedException {
-        Seeds seeds = Seeds.of(8);
+        Seeds seeds = Seeds.of(8, COUNTED_HISTORIES);
         Map<String, Integer> events = new TreeMap<>();
         seeds.runOneAtATime(
                 this::run,

@@ -5,6 +5,7 @@ import io.rowlock.broker.simulation.SeededSimulation;
 import io.rowlock.broker.simulation.TopicRestoreSimulation;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.SafetyTier;
 import org.junit.jupiter.api.AfterEach;
@@ -24,7 +25,9 @@ class TopicRestoreSimulationTest {
     @Test
     @Simulation
     void aRestoredTopicHasEveryAcknowledgedRecord() throws InterruptedException {
-        simulation.assertPasses(20, "restored topics", "complete restores", "incomplete restores", "verified records");
+        // The first quarter has no incomplete restore.
+        simulation.assertPasses(
+                Seeds.of(20, 12), "restored topics", "complete restores", "incomplete restores", "verified records");
     }
 
     @Test

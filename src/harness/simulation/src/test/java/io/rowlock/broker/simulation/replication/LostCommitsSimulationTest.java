@@ -34,7 +34,7 @@ class LostCommitsSimulationTest {
         }
         System.out.println("Clusters of " + seeds + ": " + events);
         if (seeds.includeTheFixedOnes()) {
-            assertThat(events.of("restores that lost commits")).isGreaterThan(SEEDS / 2);
+            assertThat(events.of("restores that lost commits")).isGreaterThan(seeds.count() / 2);
             assertThat(events.of("nodes given up in a roll call")).isPositive();
         }
     }

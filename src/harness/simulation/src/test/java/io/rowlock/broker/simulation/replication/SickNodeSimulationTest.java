@@ -6,6 +6,7 @@ import io.rowlock.broker.simulation.SickDiskSimulation;
 import io.rowlock.broker.simulation.SickNodeScenarios;
 import io.rowlock.testkit.Mutant.Change;
 import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.seed.Seeds;
 import io.rowlock.testkit.seed.Simulation;
 import io.rowlock.testkit.tier.LongTier;
 import java.util.List;
@@ -26,16 +27,20 @@ class SickNodeSimulationTest {
     @Test
     @Simulation
     void aSickNodeHarmsNobodyAndIsReported() throws InterruptedException {
-        new SickNodeScenarios().assertPasses(48, "offsets committed");
+        // Each seed runs one scenario, and every tier runs them all.
+        new SickNodeScenarios()
+                .assertPasses(Seeds.of(48, SickNodeScenarios.Scenario.values().length), "offsets committed");
     }
 
     @Test
     @Simulation
     void demotionsLoseNothingUnderOtherFaults() throws InterruptedException {
-        new SickDiskSimulation().assertPasses(40, "slow-disk demotions", "hung-disk demotions", "restarts demotions");
+        // The first quarter demotes no node for its restarts.
+        new SickDiskSimulation()
+                .assertPasses(Seeds.of(40, 16), "slow-disk demotions", "hung-disk demotions", "restarts demotions");
     }
 
-    /** In this seed, the leader first proposes the dead and the demoted replica together. */
+    /** A follower dies while another is demoted. {@code PartitionReplicasTest} checks the order of the proposals. */
     @Test
     void aDeadFollowerKeepsNoLiveOneOutOfTheIsr() {
         assertThatCode(() -> new SickNodeScenarios().run(88_112_000_294L)).doesNotThrowAnyException();
