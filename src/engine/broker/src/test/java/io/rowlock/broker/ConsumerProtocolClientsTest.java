@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Kafka's consumer with {@code group.protocol=consumer}, alone and beside classic members. */
 @Timeout(180)
 @SuppressWarnings("NullAway.Init")
+@SafetyTier
 class ConsumerProtocolClientsTest {
 
     private static final String GROUP = "billing";

@@ -20,6 +20,7 @@ import io.rowlock.protocol.message.SaslHandshakeRequest;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -108,6 +109,7 @@ class LoginFloodTest {
 
     /** SCRAM needs no thread of the pool. */
     @Test
+    @SafetyTier
     void aSaturatedLoginPoolRejectsOnlyFurtherChecks() throws Exception {
         start(SecurityProtocol.SASL_PLAINTEXT);
         broker.logins().hold();

@@ -17,6 +17,7 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.PartitionData;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Consumers that name their rack read from the replica there (KIP-392). Node 1 leads, and each node has a rack of its own. */
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class NearestReplicaTest {
 
     private static final int ALL = -1;

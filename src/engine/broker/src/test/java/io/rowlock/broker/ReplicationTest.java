@@ -32,6 +32,7 @@ import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Several brokers with real disks and sockets follow each other. */
 @Timeout(300)
+@SafetyTier
 class ReplicationTest {
 
     private static final int ALL = -1;

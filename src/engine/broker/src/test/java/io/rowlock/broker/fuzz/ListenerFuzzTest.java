@@ -3,6 +3,7 @@ package io.rowlock.broker.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.util.ResourceLeakDetector;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +59,7 @@ class ListenerFuzzTest {
     }
 
     @Test
+    @SafetyTier
     void whateverIsSentHarmsNobody() throws Exception {
         Corpus corpus = seeded();
         long end = System.nanoTime() + TIME.toNanos();

@@ -20,6 +20,7 @@ import io.rowlock.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.rowlock.protocol.message.CreateTopicsResponse;
 import io.rowlock.protocol.message.CreateTopicsResponse.CreatableTopicConfigs;
 import io.rowlock.protocol.message.CreateTopicsResponse.CreatableTopicResult;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -431,6 +432,7 @@ class CreateTopicsHandlerTest {
 
     /** The store may fail after any batch, and the admin client then sends the whole request again. */
     @Test
+    @SafetyTier
     void recognisesEveryTopicOfTheLargestRequestAfterAFailure() {
         CreateTopicsRequest request = request(IntStream.range(0, CreateTopicsHandler.PARTITIONS_PER_REQUEST_MAX)
                 .mapToObj(i -> topic("t" + i, 1, 1))

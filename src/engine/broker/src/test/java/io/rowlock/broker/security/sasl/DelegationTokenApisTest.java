@@ -31,6 +31,7 @@ import io.rowlock.protocol.message.ExpireDelegationTokenResponse;
 import io.rowlock.protocol.message.RenewDelegationTokenRequest;
 import io.rowlock.protocol.message.RenewDelegationTokenResponse;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -52,6 +53,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The APIs and logins of delegation tokens, on a broker that enforces ACLs. */
 @Timeout(120)
+@SafetyTier
 class DelegationTokenApisTest {
     private static final String SCRAM = "SCRAM-SHA-256";
     private static final Map<String, String> SETTINGS = Map.of(

@@ -26,6 +26,7 @@ import io.rowlock.protocol.message.ProduceResponse;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single events in the life of a backup, in a simulated cluster without other faults. */
+@SafetyTier
 class BackupScenariosTest extends BackupScenarios {
 
     @Test

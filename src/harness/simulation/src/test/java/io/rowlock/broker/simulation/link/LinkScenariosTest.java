@@ -25,6 +25,7 @@ import io.rowlock.protocol.message.AlterLinkResponse;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedPartition;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single events in the life of a link that take minutes. */
+@SafetyTier
 class LinkScenariosTest extends LinkScenario {
 
     LinkScenariosTest() {
