@@ -85,7 +85,7 @@ public final class SimCluster {
         createTopic(minInSync, placement, Map.of());
     }
 
-    private void createTopic(int minInSync, List<List<Integer>> placement, Map<String, String> others) {
+    public void createTopic(int minInSync, List<List<Integer>> placement, Map<String, String> others) {
         Map<String, String> configs = new HashMap<>(others);
         configs.put("min.insync.replicas", Integer.toString(minInSync));
         world.store

@@ -60,7 +60,7 @@ final class SimStoreConnection {
 
     private <T> void arrive(Supplier<CompletionStage<T>> request, Scheduler way, CompletableFuture<T> heard) {
         if (conditions.isUnreachableFrom(nodeId) || random.chance(conditions.lostRequestsPerMille())) {
-            if (conditions.isLate(random) && way == world) {
+            if (conditions.isLate(nodeId, random) && way == world) {
                 // The caller has timed out, but the store still executes the request.
                 events.count("questions answered when nobody waited any more");
                 world.schedule(

@@ -10,6 +10,7 @@ public final class StoreConditions {
     private static final int LATE_PER_MILLE = 200;
 
     private final Set<Integer> cutOff = new HashSet<>();
+    private final Set<Integer> withoutLateRequests = new HashSet<>();
     private boolean away;
     private int stallsPerMille;
     private int lostPerMille;
@@ -24,7 +25,14 @@ public final class StoreConditions {
         cutOff.add(nodeId);
     }
 
+    /** Like {@link #cutOff}, but none of the node's further requests runs late either. */
+    public void cutOffCompletely(int nodeId) {
+        cutOff(nodeId);
+        withoutLateRequests.add(nodeId);
+    }
+
     public void reach(int nodeId) {
+        withoutLateRequests.remove(nodeId);
         cutOff.remove(nodeId);
     }
 
@@ -39,6 +47,7 @@ public final class StoreConditions {
     public void clear() {
         away = false;
         cutOff.clear();
+        withoutLateRequests.clear();
         stallsPerMille = 0;
         lostPerMille = 0;
     }
@@ -56,8 +65,8 @@ public final class StoreConditions {
     }
 
     /** Whether a request of a disconnected caller still runs, as after it waited for a lock. */
-    boolean isLate(SimRandom random) {
-        return random.chance(LATE_PER_MILLE);
+    boolean isLate(int nodeId, SimRandom random) {
+        return random.chance(LATE_PER_MILLE) && !withoutLateRequests.contains(nodeId);
     }
 
     /** The extra latency of this request. */

@@ -23,6 +23,7 @@ import io.rowlock.protocol.message.OffsetForLeaderEpochResponse;
 import io.rowlock.protocol.message.SinkReadRequest;
 import io.rowlock.protocol.message.SinkReadRequest.SinkPartition;
 import io.rowlock.protocol.message.SinkReadResponse.SinkResult;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -37,6 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sequences of events in which a tiered partition could lose records, or mix two histories. */
+@SafetyTier
 class TieredHistoryScenariosTest extends BackupScenarios {
 
     private static final Map<String, String> NOT_EVICTING = tiered(Map.of("local.retention.ms", "3600000"));
@@ -312,7 +314,8 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         evictUpTo(1);
         long newest = BackupState.in(cluster.image()).manifest().number();
 
-        List.of(2, 3).forEach(world.conditions::cutOff);
+        // A single late request would write the topic back.
+        List.of(2, 3).forEach(world.conditions::cutOffCompletely);
         advance(1);
         restore.run();
         cluster.node(1).start();

@@ -10,6 +10,7 @@ import io.rowlock.log.file.LogFiles;
 import io.rowlock.protocol.message.DropDamagedRequest;
 import io.rowlock.protocol.message.DropDamagedResponse;
 import io.rowlock.protocol.message.ScrubResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,12 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+@SafetyTier
 class DamageScenariosTest extends DamageScenarios {
+
+    /** One partition on each node, so that the balancer leaves the first one on node 1. */
+    private static final List<List<Integer>> SINGLE_REPLICAS = List.of(List.of(1), List.of(2), List.of(3));
+
     private final SimNode one = cluster.node(1);
     private final SimNode three = cluster.node(3);
 
@@ -248,7 +254,7 @@ class DamageScenariosTest extends DamageScenarios {
     }
 
     private void damageASingleReplica() throws IOException {
-        cluster.createTopic(1, 1, PLAIN);
+        cluster.createTopic(1, SINGLE_REPLICAS, PLAIN);
         cluster.nodes.forEach(SimNode::start);
         advance(5);
         write(40);
@@ -317,7 +323,7 @@ class DamageScenariosTest extends DamageScenarios {
 
     @Test
     void aCompactedLogWaitsForUploadsThatAreBehind() throws IOException {
-        cluster.createTopic(1, 1, with(COMPACTED, "min.compaction.lag.ms", "3000"));
+        cluster.createTopic(1, SINGLE_REPLICAS, with(COMPACTED, "min.compaction.lag.ms", "3000"));
         cluster.nodes.forEach(SimNode::start);
         advance(5);
         writeKey("twice");

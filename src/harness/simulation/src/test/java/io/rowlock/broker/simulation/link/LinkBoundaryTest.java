@@ -29,8 +29,9 @@ class LinkBoundaryTest extends LinkScenario {
         assertThat(leader().endOffset()).isEqualTo(5);
         ahead.kill();
         others.forEach(node -> source.setReachable(node, false));
-        others.forEach(node -> world.network.heal(ahead.machine(), node.machine()));
         advance(10);
+        // Before the election, the healed network could still deliver a fetch response with the batch.
+        others.forEach(node -> world.network.heal(ahead.machine(), node.machine()));
         assertThat(alter(LinkOperation.FAILOVER).waitingFor()).isEmpty();
         assertThat(leader().endOffset()).isEqualTo(1);
 
