@@ -168,6 +168,31 @@ class PartitionReplicasTest {
         assertThat(error(all)).isEqualTo(ErrorCode.NONE);
     }
 
+    /** The store rejects a whole change for one replica, so a dead follower could keep a live one out of the ISR. */
+    @Test
+    void followersThatWereRejectedTogetherAreProposedAlone() {
+        PartitionInfo alone = led(NODE, 1, 1, NODE);
+        Partition leader = assign(alone);
+        fetched(leader, 2, 20, 1, 0);
+        fetched(leader, 3, 30, 1, 0);
+        IsrChangeResult rejection = new IsrChangeResult.Rejected(IsrChangeResult.Reason.INELIGIBLE, alone);
+
+        int rejected = 0;
+        for (int step = 0; step < 40; step++) {
+            while (rejected < sim.proposed.size()) {
+                IsrChange change = sim.proposed.get(rejected++);
+                sim.owner.execute(() -> leader.onIsrChangeResult(change, rejection, false));
+                sim.owner.runAll();
+            }
+            sim.pass(Duration.ofMillis(100));
+        }
+
+        assertThat(sim.proposed)
+                .map(change ->
+                        change.members().stream().map(IsrChange.Member::nodeId).toList())
+                .containsSubsequence(List.of(NODE, 2, 3), List.of(NODE, 2), List.of(NODE, 3));
+    }
+
     @Test
     void aLeaderKnowsTheLogStartOffsetsOfItsIsr() {
         Partition leader = assign(led(NODE, 1, 1, NODE, 2));

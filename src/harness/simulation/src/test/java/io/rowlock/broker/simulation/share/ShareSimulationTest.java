@@ -47,13 +47,25 @@ class ShareSimulationTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = ';', textBlock = """
             a response precedes its write;      0;   SharePartition;              each.type() == Acknowledgement.Type.RENEW; true
-            a stale leader delivers;            116; SharePartition;              return rounds.confirmed() >= round &&;     return true ||
             a fenced write counts as written;   109; ShareStoreClient;            outcomes.get(i) == Outcome.WRITTEN;        true
-            a running write covers a later one; 37;  ShareStateWrites;            waiter.round() <= confirmed;               true
             a failed dead letter is dropped;    0;   deadletter.DeadLetterWriter; return 0;                                  return letters.size()
             """)
     void findsAPlantedBug(String bug, long firstSeed, String className, String from, String to) throws Exception {
         simulation.assertFinds(bug, new Change("share." + className, from, to), 12, firstSeed);
+    }
+
+    @Test
+    @SafetyTier
+    void findsAStaleLeaderThatDelivers() throws Exception {
+        Change change = new Change("share.SharePartition", "return rounds.confirmed() >= round &&", "return true ||");
+        new ShareSimulation.StaleLeader().assertFinds("a stale leader delivers", change, 12);
+    }
+
+    @Test
+    @SafetyTier
+    void findsARunningWriteThatCoversALaterOne() throws Exception {
+        Change change = new Change("share.ShareStateWrites", "waiter.round() <= confirmed", "true");
+        new ShareSimulation.SlowStore().assertFinds("a running write covers a later one", change, 12, 7);
     }
 
     @Test

@@ -57,6 +57,12 @@ final class SimShareConsumer {
         });
     }
 
+    /** Sends the first fetch to this node, whether or not it leads. */
+    void startAt(int nodeId) {
+        node = nodeId;
+        fetch();
+    }
+
     private void fetch() {
         TreeMap<Long, Decision> decisions = new TreeMap<>();
         held.forEach((offset, value) -> decisions.put(offset, new Decision(value, decide())));
