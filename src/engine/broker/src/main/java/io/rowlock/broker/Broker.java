@@ -40,13 +40,12 @@ import io.rowlock.broker.assembly.TelemetryAssembly;
 import io.rowlock.broker.assembly.TopicAssembly;
 import io.rowlock.broker.assembly.TopicRestoreAssembly;
 import io.rowlock.broker.cluster.MetadataCache;
-import io.rowlock.broker.cluster.election.PeerObserver;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.gateway.BrokerGateway;
-import io.rowlock.broker.link.spi.LinkPorts;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.OutboxRelay;
@@ -58,6 +57,7 @@ import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.broker.security.AuditLog;
 import io.rowlock.broker.security.acl.Authorizer;
 import io.rowlock.broker.security.quota.QuotaManager;
+import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.stats.TrafficHistory;
 import io.rowlock.broker.wire.KafkaListener;
@@ -66,14 +66,13 @@ import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.MemoryBudget;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.async.Stages;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,6 +80,11 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe. It can be started and stopped once.
  */
 public final class Broker {
+
+    private static final System.Logger LOG = System.getLogger(Broker.class.getName());
+
+    /** How long the start waits for groups to load. */
+    private static final Duration GROUP_LOAD_TIMEOUT = Duration.ofSeconds(2);
 
     /** Fetch sessions may use a quarter of the heap. */
     private static final int FETCH_SESSION_HEAP_DIVISOR = 4;
@@ -112,6 +116,8 @@ public final class Broker {
     private final KafkaListeners listeners;
     private final NodeStats stats;
     private volatile @Nullable ElectionTasks electionTasks;
+    private volatile @Nullable IsolationMonitor isolationMonitor;
+    private volatile boolean groupsLoaded;
 
     public Broker(
             BrokerConfig config,
@@ -256,8 +262,48 @@ public final class Broker {
         return partitionServices.partitions();
     }
 
-    /** Registers the metadata listeners. Call it before replication starts. */
-    public void start() {
+    /**
+     * Starts every feature, and opens the host's listeners. After a failure, the caller stops the broker and closes the
+     * listeners that are open.
+     *
+     * @param membership already joined
+     * @param steps runs the steps of the start, which may block. To stop the broker during its start, first make this
+     *     executor drop its tasks
+     * @return completes when clients are served. It waits for the metadata cache, which the caller starts
+     */
+    public CompletionStage<Void> start(Membership membership, BrokerHost host, Executor steps) {
+        // An older image could lack the cluster secret, or leave authorization off.
+        return metadata.awaitVersion(membership.registered().version())
+                .thenComposeAsync(
+                        loaded -> {
+                            requireAuthorization(host);
+                            startLocalFeatures();
+                            return joinPeers(membership, host, steps);
+                        },
+                        steps)
+                .thenComposeAsync(joined -> awaitServed(membership.registered().version()), steps)
+                .thenComposeAsync(served -> loadGroups(membership), steps)
+                .thenCompose(loaded -> createUsers(steps))
+                .thenComposeAsync(created -> host.openClientListeners(), steps)
+                .thenRunAsync(
+                        () -> {
+                            monitorIsolation(host);
+                            // Links store offsets through the group coordinator.
+                            links.start(host.linkPorts());
+                        },
+                        steps);
+    }
+
+    private void requireAuthorization(BrokerHost host) {
+        if (host.authenticatesClients() && !AuthorizationMode.isEnforced(metadata.image())) {
+            throw new IllegalStateException(
+                    "A listener authenticates, but the node's registration does not declare it");
+        }
+    }
+
+    /** Metadata listeners run in the order in which they are added, so later features see the partitions of each change. */
+    private void startLocalFeatures() {
+        stats.traffic().start(context.ports().scheduler());
         // Settings come first, because they provide the topic defaults.
         metadata.addListener(liveSettings::apply);
         metadata.addListener(RestoreLock::log);
@@ -271,46 +317,81 @@ public final class Broker {
         offsetsTopic.start();
     }
 
+    /**
+     * Does not wait for the logs to open. Peers may connect as soon as they see the registration, and they treat a
+     * refused connection as a crash.
+     */
+    private CompletionStage<Void> joinPeers(Membership membership, BrokerHost host, Executor steps) {
+        return host.hasPeerListener()
+                ? host.openPeerListeners().thenAcceptAsync(peers -> startClusterFeatures(membership, peers), steps)
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** The fetchers report their observations to the elections. The balancer and the demotions send requests to peers. */
+    private void startClusterFeatures(Membership membership, BrokerHost.Peers peers) {
+        ElectionTasks elections = new ElectionTasks(
+                membership, context.stores().leadership(), metadata, liveSettings, context.ports(), context::applied);
+        electionTasks = elections;
+        elections.start();
+        context.peers().start(peers.network());
+        gateway.start(peers.network());
+        replication.start(peers.network(), membership::brokerEpoch, elections.peerWatch(), peers.reached());
+        balancer.start(membership);
+        demotions.start(membership, peers.probeThread());
+    }
+
+    /** Waits only briefly. Group members can retry, and the node serves all other requests meanwhile. */
+    private CompletionStage<Void> loadGroups(Membership membership) {
+        CompletionStage<Boolean> loading = coordinators
+                .start(membership::brokerEpoch, membership::isSteady, this::mayBeFenced, this::isMetadataStale)
+                .thenApply(done -> {
+                    groupsLoaded = true;
+                    return true;
+                });
+        return Stages.limit(loading, context.ports().scheduler(), GROUP_LOAD_TIMEOUT, () -> false)
+                .thenAccept(loaded -> {
+                    if (!loaded) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "Groups are still loading; their members receive a retriable error until that is done");
+                    }
+                });
+    }
+
+    /** Whether the coordinators have loaded their first slots, which may take longer than the start. */
+    boolean hasLoadedGroups() {
+        return groupsLoaded;
+    }
+
+    private CompletionStage<Void> createUsers(Executor steps) {
+        CompletionStage<Void> created = CompletableFuture.completedFuture(null);
+        for (InitialUser user : context.config().users()) {
+            created = created.thenComposeAsync(
+                            previous -> user.createIfMissing(context.stores().metadata()), steps)
+                    .thenCompose(metadata::awaitVersion);
+        }
+        return created;
+    }
+
+    private void monitorIsolation(BrokerHost host) {
+        IsolationMonitor monitor = new IsolationMonitor(
+                this::shouldDisconnectClients,
+                host::disconnectClients,
+                context.ports().scheduler());
+        isolationMonitor = monitor;
+        monitor.start();
+    }
+
+    private void stopIsolationMonitor() {
+        IsolationMonitor monitor = isolationMonitor;
+        if (monitor != null) {
+            monitor.close();
+        }
+    }
+
     /** Returns a network whose connections are authenticated with the cluster secret, as peer listeners require. */
     PeerNetwork authenticated(PeerNetwork network) {
         return security.authenticated(network);
-    }
-
-    /**
-     * Starts the replica fetchers. Call it once, after {@link #start}.
-     *
-     * @param brokerEpoch supplies the current broker epoch, on any thread
-     * @param peers receives observations of other nodes
-     * @param reached completes when other nodes have connected to this one. Until then it joins only ISRs that need it
-     */
-    public void startReplication(
-            PeerNetwork network, LongSupplier brokerEpoch, PeerObserver peers, CompletionStage<Void> reached) {
-        context.peers().start(network);
-        gateway.start(network);
-        replication.start(network, brokerEpoch, peers, reached);
-    }
-
-    /**
-     * Starts taking part in elections. Call it once, after {@link #start}.
-     *
-     * @return the receiver for this node's observations of its peers
-     */
-    public PeerObserver startElections(Membership membership) {
-        ElectionTasks started = new ElectionTasks(
-                membership, context.stores().leadership(), metadata, liveSettings, context.ports(), context::applied);
-        electionTasks = started;
-        started.start();
-        return started.peerWatch();
-    }
-
-    /** Starts the balancer. Call it once, after {@link #startReplication}. */
-    public void startBalancer(Membership membership) {
-        balancer.start(membership);
-    }
-
-    /** Starts the checks for sick nodes. Call it once, after {@link #startReplication}. */
-    public void startDemotions(Membership membership, Executor probeThread) {
-        demotions.start(membership, probeThread);
     }
 
     /** Other nodes then lead partitions that this one takes for its own, so it behaves as if it were fenced. */
@@ -323,6 +404,7 @@ public final class Broker {
      * still serve. Never fails, and completes within {@code limit}. A single node has nothing to wait for.
      */
     public CompletionStage<Void> controlledShutdown(Duration limit) {
+        stopIsolationMonitor();
         ElectionTasks tasks = electionTasks;
         return tasks == null ? CompletableFuture.completedFuture(null) : tasks.controlledShutdown(limit);
     }
@@ -341,24 +423,6 @@ public final class Broker {
     public CompletionStage<Void> awaitServed(long version) {
         return metadata.awaitVersion(version)
                 .thenCompose(seen -> partitionServices.partitions().settled());
-    }
-
-    /**
-     * Starts the group and transaction coordinators.
-     *
-     * @param brokerEpoch supplies the current broker epoch, on any thread
-     * @param mayFence whether this node may currently take over from a node with an expired lease; called on any
-     *     thread
-     * @return completes when the groups are loaded, which waits for the store. Until then, clients receive a retriable
-     *     error
-     */
-    public CompletionStage<Void> startGroups(LongSupplier brokerEpoch, BooleanSupplier mayFence) {
-        return coordinators.start(brokerEpoch, mayFence, this::mayBeFenced, this::isMetadataStale);
-    }
-
-    /** Starts the cluster links. Call it once, after {@link #startGroups}. Until then, their requests get a retriable error. */
-    public void startLinks(LinkPorts ports) {
-        links.start(ports);
     }
 
     /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the threads. */
@@ -450,6 +514,7 @@ public final class Broker {
      * the next start needs no recovery.
      */
     public CompletionStage<Void> stop(long brokerEpoch) {
+        stopIsolationMonitor();
         ElectionTasks tasks = electionTasks;
         if (tasks != null) {
             tasks.stop();

@@ -9,7 +9,6 @@ import io.rowlock.broker.assembly.ListenerAddress;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.membership.IsrReadiness;
 import io.rowlock.broker.cluster.membership.Membership;
-import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.doctor.ClusterAlerts;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.link.spi.LinkPorts;
@@ -17,7 +16,6 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.replication.FetcherLimits;
 import io.rowlock.broker.replication.PeerReachability;
-import io.rowlock.broker.security.sasl.InitialUser;
 import io.rowlock.broker.security.tls.RegisteredProtocolNetwork;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.wire.KafkaListener;
@@ -34,6 +32,7 @@ import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.StopGate;
 import io.rowlock.ports.WorkerPool;
+import io.rowlock.ports.async.Stages;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,8 +40,6 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -65,9 +62,6 @@ public final class RunningBroker {
     private static final Duration CONTROLLED_SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration RESPONSE_DRAIN_TIMEOUT = Duration.ofSeconds(5);
-    /** How long the start waits for groups to load. */
-    private static final Duration GROUP_LOAD_TIMEOUT = Duration.ofSeconds(2);
-
     private static final int LINK_RESPONSE_BYTES_MAX = 100 << 20;
 
     /** Syncs wait for the disk, not for a CPU, and a disk handles several at once. */
@@ -96,8 +90,6 @@ public final class RunningBroker {
     private final BrokerHealth health;
     private final List<KafkaListener> peerListeners = new CopyOnWriteArrayList<>();
     private final PeerReachability reachability;
-    private final PeerNetwork linkNetwork;
-    private @Nullable IsolationMonitor isolationMonitor;
 
     private RunningBroker(
             BrokerConfig config, BrokerPorts ports, Dependencies dependencies, List<ListenerAddress> clients) {
@@ -119,8 +111,6 @@ public final class RunningBroker {
                 dependencies.stores(),
                 dependencies.metadata(),
                 BrokerLease.of(dependencies.membership()));
-        this.linkNetwork =
-                new TcpPeerNetwork(dependencies.vertx(), ports.clock(), LINK_RESPONSE_BYTES_MAX, "rowlock-link");
         this.relays = new RunningRelays(broker, RunningBroker::uncaught);
         this.reachability = new PeerReachability(
                 config.nodeId(),
@@ -173,16 +163,6 @@ public final class RunningBroker {
         relays.attach(name, source);
     }
 
-    /** Runs the cluster's links from now on. Call it, or {@link #startLinks()}, once. */
-    public void startLinks(LinkPorts ports) {
-        broker.startLinks(ports);
-    }
-
-    /** Runs links without TLS, SASL, schemas and SQL views. */
-    public void startLinks() {
-        startLinks(LinkPorts.plaintext(linkNetwork));
-    }
-
     /** Reads the metrics of any node. */
     public NodeStats stats() {
         return broker.stats();
@@ -216,6 +196,19 @@ public final class RunningBroker {
         });
     }
 
+    /** Starts a broker whose links run without TLS, SASL, schemas and SQL views. */
+    public static RunningBroker start(
+            BrokerConfig config,
+            BrokerPorts ports,
+            Dependencies dependencies,
+            List<ListenerAddress> peers,
+            List<ListenerAddress> clients)
+            throws Exception {
+        PeerNetwork sources =
+                new TcpPeerNetwork(dependencies.vertx(), ports.clock(), LINK_RESPONSE_BYTES_MAX, "rowlock-link");
+        return start(config, ports, dependencies, peers, clients, LinkPorts.plaintext(sources));
+    }
+
     /**
      * Opens the logs and the listeners; returns once clients are served. If it throws, it has closed all that it opened.
      *
@@ -227,11 +220,12 @@ public final class RunningBroker {
             BrokerPorts ports,
             Dependencies dependencies,
             List<ListenerAddress> peers,
-            List<ListenerAddress> clients)
+            List<ListenerAddress> clients,
+            LinkPorts links)
             throws Exception {
         RunningBroker started = new RunningBroker(config, ports, dependencies, clients);
         try {
-            started.serve(config, ports, peers, clients);
+            started.serve(started.new Host(config, ports, peers, clients, links));
         } catch (Exception e) {
             started.shutDown();
             throw e;
@@ -239,72 +233,85 @@ public final class RunningBroker {
         return started;
     }
 
-    private void serve(
-            BrokerConfig config, BrokerPorts ports, List<ListenerAddress> peers, List<ListenerAddress> clients)
-            throws Exception {
-        Vertx vertx = dependencies.vertx();
-        Membership member = dependencies.membership();
-        // An older image could lack the cluster secret, or leave authorization off.
-        await(dependencies.metadata().awaitVersion(member.registered().version()));
-        if (clients.stream().anyMatch(client -> client.security().authenticates())
-                && !AuthorizationMode.isEnforced(dependencies.metadata().image())) {
-            throw new IllegalStateException(
-                    "A listener authenticates, but the node's registration does not declare it");
-        }
+    private void serve(Host host) throws Exception {
         broker.stats().readFrom(this::readParts);
-        broker.stats().traffic().start(gate.guard(ports.scheduler()));
-        broker.start();
-        // Peers may connect as soon as they see the registration, and they treat a refused connection as a crash.
-        for (ListenerAddress peer : peers) {
-            peerListeners.add(open(broker.peerListener(vertx, peer)));
-        }
-        if (!peers.isEmpty()) {
-            broker.startReplication(
-                    broker.authenticated(peerNetwork(config, ports, peers.get(0).outgoingTls())),
-                    member::brokerEpoch,
-                    broker.startElections(member),
-                    reachability.start());
-            broker.startBalancer(member);
-            broker.startDemotions(member, pool("rowlock-probe", 1));
-        }
-        await(broker.awaitServed(member.registered().version()));
-        awaitGroups(broker.startGroups(member::brokerEpoch, member::isSteady));
-        for (InitialUser user : config.users()) {
-            await(user.createIfMissing(dependencies.stores().metadata())
-                    .thenCompose(dependencies.metadata()::awaitVersion));
-        }
-        watch.start();
-        List<KafkaListener> toClients = new ArrayList<>();
-        for (ListenerAddress client : clients) {
-            toClients.add(open(broker.listener(vertx, client)));
-        }
-        IsolationMonitor watching = new IsolationMonitor(
-                broker::shouldDisconnectClients, () -> disconnectClients(toClients), ports.scheduler());
-        isolationMonitor = watching;
-        watching.start();
+        CallingThread.run(steps -> broker.start(dependencies.membership(), host, steps));
     }
 
-    private static void disconnectClients(List<KafkaListener> toClients) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "This node may have been fenced: closing client connections, so that clients use other nodes");
-        toClients.forEach(KafkaListener::closeConnections);
-    }
+    /** Opens the listeners one after another, and blocks the starting thread meanwhile. */
+    private final class Host implements BrokerHost {
+        private final BrokerConfig config;
+        private final BrokerPorts ports;
+        private final List<ListenerAddress> peers;
+        private final List<ListenerAddress> clients;
+        private final LinkPorts links;
+        private final List<KafkaListener> clientListeners = new CopyOnWriteArrayList<>();
 
-    private KafkaListener open(KafkaListener listener) throws Exception {
-        await(listener.start());
-        listeners.add(listener);
-        return listener;
-    }
+        Host(
+                BrokerConfig config,
+                BrokerPorts ports,
+                List<ListenerAddress> peers,
+                List<ListenerAddress> clients,
+                LinkPorts links) {
+            this.config = config;
+            this.ports = ports;
+            this.peers = peers;
+            this.clients = clients;
+            this.links = links;
+        }
 
-    /** Waits only briefly. Group members can retry, and the node serves all other requests meanwhile. */
-    private static void awaitGroups(CompletionStage<Void> loaded) throws Exception {
-        try {
-            loaded.toCompletableFuture().get(GROUP_LOAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
+        @Override
+        public boolean authenticatesClients() {
+            return clients.stream().anyMatch(client -> client.security().authenticates());
+        }
+
+        @Override
+        public boolean hasPeerListener() {
+            return !peers.isEmpty();
+        }
+
+        @Override
+        public CompletionStage<Peers> openPeerListeners() {
+            return Stages.supply(Runnable::run, () -> {
+                for (ListenerAddress peer : peers) {
+                    peerListeners.add(open(broker.peerListener(dependencies.vertx(), peer)));
+                }
+                return new Peers(
+                        broker.authenticated(
+                                peerNetwork(config, ports, peers.get(0).outgoingTls())),
+                        reachability.start(),
+                        pool("rowlock-probe", 1));
+            });
+        }
+
+        @Override
+        public CompletionStage<?> openClientListeners() {
+            watch.start();
+            return Stages.supply(Runnable::run, () -> {
+                for (ListenerAddress client : clients) {
+                    clientListeners.add(open(broker.listener(dependencies.vertx(), client)));
+                }
+                return clientListeners;
+            });
+        }
+
+        private KafkaListener open(KafkaListener listener) throws Exception {
+            await(listener.start());
+            listeners.add(listener);
+            return listener;
+        }
+
+        @Override
+        public void disconnectClients() {
             LOG.log(
                     System.Logger.Level.WARNING,
-                    "Groups are still loading; their members receive a retriable error until that is done");
+                    "This node may have been fenced: closing client connections, so that clients use other nodes");
+            clientListeners.forEach(KafkaListener::closeConnections);
+        }
+
+        @Override
+        public LinkPorts linkPorts() {
+            return links;
         }
     }
 
@@ -359,10 +366,6 @@ public final class RunningBroker {
     private void shutDown() throws Exception {
         relays.stop();
         watch.stop();
-        IsolationMonitor watching = isolationMonitor;
-        if (watching != null) {
-            watching.close();
-        }
         await(broker.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT));
         await(broker.stopGroups());
         await(broker.stopGateway());

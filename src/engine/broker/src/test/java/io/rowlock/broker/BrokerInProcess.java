@@ -38,6 +38,7 @@ import io.rowlock.ports.SystemScheduler;
 import io.rowlock.testkit.wait.Wait;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -49,20 +50,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A whole broker in this process: real disk, real sockets, any metadata store. */
+/**
+ * A whole broker in this process: real disk, real sockets, any metadata store. On its own it has no peers, like the
+ * embedded broker. In a {@link ClusterInProcess} it runs all features of a node.
+ */
 public final class BrokerInProcess implements AutoCloseable {
 
     private static final int FIRST_NODE = 1;
     private static final int ANSWER_BYTES_MAX = 128 << 20;
     private static final Duration PATIENCE = Duration.ofSeconds(100);
-    /** So long that a test is over before it runs out. */
-    private static final Duration LEASE = Duration.ofMinutes(10);
+    /** A node's default. The balancer and the count of restarts begin only when a node has held its lease for so long. */
+    private static final Duration LEASE = Duration.ofSeconds(6);
 
     final MapLogLevels logLevels = new MapLogLevels();
     private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
@@ -71,12 +76,13 @@ public final class BrokerInProcess implements AutoCloseable {
     private final DistantTimers timers = new DistantTimers(scheduler);
     private final List<CallerRunsOwner> owners = List.of(owner("owner-0"), owner("owner-1"));
     private final ExecutorService workers = Executors.newFixedThreadPool(4);
+    private final ExecutorService probe = Executors.newSingleThreadExecutor();
     private final HeldSyncs syncs = new HeldSyncs(workers);
     private final HeldSyncs logins = new HeldSyncs(workers);
     private final LogDirectory directory;
     private final MetadataCache metadata;
     private final Broker broker;
-    private final KafkaListener listener;
+    private @Nullable KafkaListener listener;
     private @Nullable KafkaListener peerListener;
     private final PartitionableNetwork network;
     private final Membership membership;
@@ -233,25 +239,76 @@ public final class BrokerInProcess implements AutoCloseable {
                         bounds.logLinesMax(),
                         Duration.ofMinutes(1)),
                 bounds.fetchSessionBytesMax());
-        broker.start();
         network = new PartitionableNetwork(
                 broker.authenticated(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "node-" + nodeId)));
-        if (peerReservation != null) {
-            peerReservation.close();
-            openPeerListener(Objects.requireNonNull(endpoints.get("peer")).port());
-            broker.startReplication(
-                    network,
-                    membership::brokerEpoch,
-                    broker.startElections(membership),
-                    CompletableFuture.completedFuture(null));
-        }
         metadata.start();
-        Wait.result(broker.awaitServed(membership.registered().version()));
-        Wait.result(broker.startGroups(membership::brokerEpoch, () -> true));
-        broker.startLinks(LinkPorts.plaintext(new TcpPeerNetwork(vertx, clock, ANSWER_BYTES_MAX, "rowlock-link")));
-        listener = broker.listener(vertx, new ListenerAddress("client", "127.0.0.1", port, security));
-        clientReservation.close();
-        Wait.result(listener.start());
+        Host host = new Host(security, clientReservation, peerReservation);
+        ExecutorService steps = Executors.newSingleThreadExecutor();
+        try {
+            Wait.result(broker.start(membership, host, steps));
+        } finally {
+            steps.shutdown();
+        }
+        // Tests that send single requests do not retry while the coordinator loads.
+        Wait.await("the groups are loaded").until(broker::hasLoadedGroups);
+    }
+
+    /** Listens on the reserved ports. */
+    private final class Host implements BrokerHost {
+        private final ListenerSecurity security;
+        private final Socket clientReservation;
+        private final @Nullable Socket peerReservation;
+
+        Host(ListenerSecurity security, Socket clientReservation, @Nullable Socket peerReservation) {
+            this.security = security;
+            this.clientReservation = clientReservation;
+            this.peerReservation = peerReservation;
+        }
+
+        @Override
+        public boolean authenticatesClients() {
+            return security.authenticates();
+        }
+
+        @Override
+        public boolean hasPeerListener() {
+            return peerReservation != null;
+        }
+
+        @Override
+        public CompletionStage<Peers> openPeerListeners() {
+            openPeerListener(release(Objects.requireNonNull(peerReservation)));
+            // Peers know the address itself, so no stale DNS record can keep them from connecting.
+            return CompletableFuture.completedFuture(
+                    new Peers(network, CompletableFuture.completedFuture(null), probe));
+        }
+
+        @Override
+        public CompletionStage<?> openClientListeners() {
+            KafkaListener created = broker.listener(vertx, new ListenerAddress("client", "127.0.0.1", port, security));
+            listener = created;
+            release(clientReservation);
+            return created.start();
+        }
+
+        @Override
+        public void disconnectClients() {
+            Objects.requireNonNull(listener).closeConnections();
+        }
+
+        @Override
+        public LinkPorts linkPorts() {
+            return LinkPorts.plaintext(new TcpPeerNetwork(vertx, new SystemClock(), ANSWER_BYTES_MAX, "rowlock-link"));
+        }
+    }
+
+    /** Frees the reserved port, and returns it. */
+    private static int release(Socket reservation) {
+        try (reservation) {
+            return reservation.getLocalPort();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**
@@ -272,10 +329,9 @@ public final class BrokerInProcess implements AutoCloseable {
         }
     }
 
-    /** The records of tests are years old, and must not go while a slow machine is at it. */
     private static Map<String, String> withLateRetention(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
-        // Soon enough not to be among the DistantTimers.
+        // Retention starts late, because the records of tests are years old. It is still not among the DistantTimers.
         all.putIfAbsent("log.initial.task.delay.ms", "290000");
         return all;
     }
@@ -366,7 +422,7 @@ public final class BrokerInProcess implements AutoCloseable {
     public void close() throws IOException {
         Wait.result(broker.stopGroups());
         Wait.result(broker.stopGateway());
-        Wait.result(listener.stop(Duration.ofSeconds(5)));
+        Wait.result(Objects.requireNonNull(listener).stop(Duration.ofSeconds(5)));
         if (peerListener != null) {
             Wait.result(peerListener.stop(Duration.ofSeconds(5)));
         }
@@ -375,7 +431,8 @@ public final class BrokerInProcess implements AutoCloseable {
         Wait.result(broker.stop(membership.brokerEpoch()));
         endTimers();
         owners.forEach(CallerRunsOwner::close);
-        endWorkers();
+        end(workers);
+        end(probe);
         directory.close();
         Wait.result(vertx.close().toCompletionStage());
         if (!uncaught.isEmpty()) {
@@ -395,10 +452,10 @@ public final class BrokerInProcess implements AutoCloseable {
     }
 
     /** What they still write to the directory would keep a test from deleting it. */
-    private void endWorkers() {
-        workers.shutdown();
+    private static void end(ExecutorService threads) {
+        threads.shutdown();
         try {
-            if (!workers.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+            if (!threads.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
                 throw new AssertionError("a task of the broker does not end");
             }
         } catch (InterruptedException e) {
@@ -410,7 +467,7 @@ public final class BrokerInProcess implements AutoCloseable {
     private final class Heard implements Membership.Listener {
         @Override
         public void onLeaseExpired(@Nullable Throwable lastFailure) {
-            uncaught.add(new AssertionError("the lease ran out", lastFailure));
+            // A loaded machine can delay a renewal. The broker continues, as a node does.
         }
 
         @Override

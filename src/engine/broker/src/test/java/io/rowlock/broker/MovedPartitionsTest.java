@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,6 +88,26 @@ class MovedPartitionsTest {
             awaitMoved(cluster, topic, 1);
             assertThat(records(cluster, 1, topic)).startsWith(before);
             Wait.until("it takes records again", () -> produced(cluster, 1, topic, 1));
+        }
+    }
+
+    /** The balancer begins only when its node has held the lease for a whole period. */
+    @Test
+    @SafetyTier
+    void theBalancerMovesTheRecordsOffARetiringNode() throws IOException {
+        try (ClusterInProcess cluster = new ClusterInProcess(data, 3, Durability.ASYNC, Map.of())) {
+            TopicInfo topic = cluster.create(1, List.of(1, 3), Map.of());
+            assertThat(produced(cluster, 1, topic, 5)).isTrue();
+
+            Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
+                    new ConfigResource.AllNodes(),
+                    (current, overrides) -> new ConfigChange.Decision.Replace(Map.of("retiring.node.ids", "3"))))));
+
+            Wait.await("node 2 has replaced node 3")
+                    .untilAsserted(
+                            () -> assertThat(cluster.partition(topic.id(), 0).replicas())
+                                    .containsExactlyInAnyOrder(1, 2));
+            assertThat(records(cluster, 2, topic)).isNotEmpty().isEqualTo(records(cluster, 1, topic));
         }
     }
 

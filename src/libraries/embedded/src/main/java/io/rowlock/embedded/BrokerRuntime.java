@@ -157,7 +157,6 @@ final class BrokerRuntime implements AutoCloseable {
                 List.of(),
                 listeners());
         parts.add(started::stop);
-        started.startLinks();
         return started;
     }
 

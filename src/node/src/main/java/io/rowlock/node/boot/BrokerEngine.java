@@ -94,7 +94,8 @@ public class BrokerEngine implements Engine {
                         context.membership(),
                         context.metadata()),
                 addresses(settings, true),
-                addresses(settings, false));
+                addresses(settings, false),
+                linkPorts(context));
         // The tracing module is optional. It is active only if OpenTelemetry's agent is attached.
         ServiceLoader.load(RequestTrace.class)
                 .findFirst()
@@ -105,13 +106,16 @@ public class BrokerEngine implements Engine {
         started.attachOutbox(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool));
         settings.outboxSources().forEach(source -> started.attachOutbox(source.name(), JdbcOutboxSource.of(source)));
         outboxSources = settings.outboxSources();
+        broker = started;
+    }
+
+    private LinkPorts linkPorts(Context context) {
         Clock clock = context.environment().clock();
-        started.startLinks(new LinkPorts(
+        return new LinkPorts(
                 new SecuredSourceNetworks(context.vertx(), clock),
                 linkReports,
                 List.of(SchemaCopier.attachTo(registry.registry(), context.metadata()::image, clock)),
-                settings.linkKeys()));
-        broker = started;
+                context.settings().linkKeys());
     }
 
     /** Returns null if the node has no bucket. Sends no request, so a node starts while its bucket is unreachable. */

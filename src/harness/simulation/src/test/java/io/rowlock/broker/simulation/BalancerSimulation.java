@@ -50,7 +50,7 @@ public final class BalancerSimulation extends SeededSimulation {
         ClusterSimulation simulation = new ClusterSimulation(world, faults(), 5);
         SimCluster cluster = simulation.cluster();
         BalancerInvariants invariants = new BalancerInvariants(cluster);
-        world.addBalancer(invariants);
+        world.checkBalancer(invariants);
         for (SimNode late : cluster.nodes.subList(3, 5)) {
             late.remove();
             world.scheduler.schedule(Duration.ofMillis(1 + random.nextInt(ARRIVAL_MILLIS_MAX)), late::add);

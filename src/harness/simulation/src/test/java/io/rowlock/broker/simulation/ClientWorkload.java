@@ -47,7 +47,7 @@ final class ClientWorkload implements Invariant {
             consumers.add(consumer);
             consumer.start();
         }
-        for (int i = 0; world.hasGroups && i < COMMITTERS; i++) {
+        for (int i = 0; world.hasGroupClients && i < COMMITTERS; i++) {
             SimCommitter committer =
                     new SimCommitter(world, client("committer", i), cluster.nodes.size(), "group-" + i);
             committers.add(committer);

@@ -70,6 +70,16 @@ public final class ClusterSimulation {
         return simulation;
     }
 
+    /**
+     * A cluster without faults, whose producers stay idle after an abort with a write in flight. A write of their next epoch
+     * would abort a transaction that the late write has opened, and so hide it.
+     */
+    public static ClusterSimulation withLateWrites(long seed) {
+        ClusterSimulation simulation = new ClusterSimulation(seed, Durability.FSYNC, List.of());
+        simulation.world.idleAfterAbortUntilMillis = FAULT_PHASE.toMillis();
+        return simulation;
+    }
+
     /** Runs the simulation, and throws the first violation. */
     public EventCounts run() {
         return run(Map.of());
@@ -98,7 +108,7 @@ public final class ClusterSimulation {
     }
 
     public boolean hasTransactions() {
-        return world.hasGroups;
+        return world.hasGroupClients;
     }
 
     public long nowMillis() {

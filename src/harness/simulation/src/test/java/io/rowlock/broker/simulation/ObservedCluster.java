@@ -13,7 +13,7 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/** A cluster with demotions under load, and the checks of invariants 17 and 19 that {@link SickNodeScenarios} share. */
+/** A cluster under load, and the checks of invariants 17 and 19 that {@link SickNodeScenarios} share. */
 final class ObservedCluster {
     static final int PROBATION_SECONDS = 6;
     private static final int STEPS_PER_SECOND = 4;
@@ -23,8 +23,9 @@ final class ObservedCluster {
     private final ClientWorkload clients;
     private final TransactionWorkload transactions;
     private final List<Invariant> checks;
+    private final BalancerInvariants balancer;
 
-    ObservedCluster(long seed, int nodes, int minIsr, boolean withBalancer) {
+    ObservedCluster(long seed, int nodes, int minIsr) {
         world = new SimWorld(
                 seed,
                 Durability.FSYNC,
@@ -35,14 +36,12 @@ final class ObservedCluster {
                         "10000",
                         "balancer.check.interval.ms",
                         "500"));
-        world.hasDemotions = true;
         cluster = new SimCluster(world, nodes);
         clients = new ClientWorkload(cluster);
         transactions = new TransactionWorkload(cluster);
         checks = List.of(new ReplicaInvariants(cluster), clients, transactions);
-        if (withBalancer) {
-            world.addBalancer(new BalancerInvariants(cluster));
-        }
+        balancer = new BalancerInvariants(cluster);
+        world.checkBalancer(balancer);
         cluster.createTopic(minIsr, 3, Map.of());
         cluster.nodes.forEach(SimNode::start);
         clients.start(1);
@@ -56,10 +55,7 @@ final class ObservedCluster {
         world.requireNoFailure();
         TopicInfo topic = cluster.topicInfo();
         checks.forEach(check -> check.check(topic));
-        BalancerInvariants balancer = world.balancer();
-        if (balancer != null) {
-            balancer.check(topic);
-        }
+        balancer.check(topic);
     }
 
     void run(int seconds) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The {@link ClusterSimulation} with demotions, and with slow and hung disks among all other faults. Every node has to return. */
+/** The {@link ClusterSimulation} with slow and hung disks among all other faults. Every node has to return. */
 public final class SickDiskSimulation extends SeededSimulation {
     private static final Map<String, String> SETTINGS =
             Map.of("replica.lag.time.max.ms", "8000", "demotion.probation.ms", "2000", "demotion.restarts", "3");
@@ -18,7 +18,6 @@ public final class SickDiskSimulation extends SeededSimulation {
     @Override
     public EventCounts run(long seed) {
         SimWorld world = new SimWorld(seed, List.of(Durability.values()).get(Math.floorMod(seed, 3)), SETTINGS);
-        world.hasDemotions = true;
         // Under all faults at once, few processes would live long enough to measure their disks.
         SimRandom random = world.chanceOf("kinds of faults");
         List<Fault.Kind> kinds = new ArrayList<>(Faults.KINDS);

@@ -43,13 +43,12 @@ public final class SickNodeScenarios extends SeededSimulation {
     @Override
     public EventCounts run(long seed) {
         Scenario scenario = Scenario.values()[Math.floorMod(seed, Scenario.values().length)];
-        boolean balances = scenario == Scenario.RESTARTS || scenario == Scenario.DEAD_PEER;
         int nodes = switch (scenario) {
             case DEAD_PEER -> 5;
             case TWO_RACKS, RESTARTS -> 4;
             default -> 3;
         };
-        ObservedCluster test = new ObservedCluster(seed, nodes, scenario == Scenario.MIN_ISR ? 3 : 2, balances);
+        ObservedCluster test = new ObservedCluster(seed, nodes, scenario == Scenario.MIN_ISR ? 3 : 2);
         SimNode sick = test.cluster.node(1 + test.world.random.nextInt(3));
         SimNode other = test.cluster.node(1 + sick.id % 3);
         switch (scenario) {

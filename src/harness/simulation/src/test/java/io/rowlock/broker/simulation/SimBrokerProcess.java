@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.Broker;
 import io.rowlock.broker.BrokerAccess;
+import io.rowlock.broker.BrokerHost;
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.configs.MapLogLevels;
@@ -34,13 +35,16 @@ import io.rowlock.protocol.message.SinkReadResponse;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimProcess;
 import io.rowlock.testkit.SimRandom;
+import io.rowlock.testkit.SimServer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a node: the broker, assembled as in the application, on simulated ports. */
@@ -155,8 +159,8 @@ public final class SimBrokerProcess {
         membership
                 .join()
                 .whenComplete((result, failure) -> world.watched(() -> {
-                    if (failure == null && result instanceof RegistrationResult.Registered registration) {
-                        joined(registration);
+                    if (failure == null && result instanceof RegistrationResult.Registered) {
+                        joined();
                     } else {
                         // The outcome is unknown, or the lease of an earlier disk with this id is still valid.
                         process.schedule(AGAIN, this::start);
@@ -178,7 +182,7 @@ public final class SimBrokerProcess {
                         .withMissingLogs(MissingReplicas.of(directory)));
     }
 
-    private void joined(RegistrationResult.Registered first) {
+    private void joined() {
         if (!directory.possiblyLostTopics().equals(UnsyncedTopics.NONE)) {
             world.events.count("unclean restarts");
         }
@@ -190,7 +194,20 @@ public final class SimBrokerProcess {
             return;
         }
         metadata.start();
-        metadata.awaitVersion(first.version()).thenRun(() -> world.watched(() -> serve(first.version())));
+        broker.start(membership, new Host(), this::runUnlessStopping)
+                .whenComplete((done, failure) -> world.watched(() -> {
+                    if (failure != null) {
+                        throw new AssertionError("node " + node.id + " does not start", failure);
+                    }
+                    relays.forEach(OutboxRelay::start);
+                }));
+    }
+
+    private void runUnlessStopping(Runnable step) {
+        if (!stopping) {
+            serving = true;
+            step.run();
+        }
     }
 
     private final class Watch implements Membership.Listener {
@@ -220,44 +237,56 @@ public final class SimBrokerProcess {
         }
     }
 
-    private void serve(long version) {
-        serving = true;
-        broker.start();
-        broker.startReplication(
-                world.network.of(node.machine(), process, "node-" + node.id),
-                membership::brokerEpoch,
-                broker.startElections(membership),
-                CompletableFuture.completedFuture(null));
-        if (world.balancer() != null) {
-            broker.startBalancer(membership);
-        }
-        if (world.hasDemotions) {
-            broker.startDemotions(
-                    membership,
-                    SimThreads.syncing(
-                            SimThreads.syncing(process, process, node.diskDelay), process, node.secondVolume));
-        }
-        listen(SimWorld.PEER_PORT, ListenerKind.PEER);
-        broker.awaitServed(version).thenRun(() -> {
-            if (world.hasGroups) {
-                // They are loaded while everything else is served.
-                broker.startGroups(membership::brokerEpoch, membership::isSteady);
-            }
-            if (world.hasLinks) {
-                broker.startLinks(LinkPorts.plaintext(world.network.of(node.machine(), process, "link-" + node.id)));
-            }
-            listen(SimWorld.CLIENT_PORT, ListenerKind.CLIENT);
-            relays.forEach(OutboxRelay::start);
-        });
-    }
+    /** Listens on the simulated network, which has neither logins nor DNS. */
+    private final class Host implements BrokerHost {
+        private final List<SimServer.Peer> clients = new ArrayList<>();
 
-    private void listen(int port, ListenerKind kind) {
-        var apis = BrokerAccess.apis(broker);
-        world.network.listen(
-                node.machine(),
-                port,
-                process,
-                peer -> new ServedConnection(process, apis, kind, peer, world.repeatedCalls));
+        @Override
+        public boolean authenticatesClients() {
+            return false;
+        }
+
+        @Override
+        public boolean hasPeerListener() {
+            return true;
+        }
+
+        @Override
+        public CompletionStage<Peers> openPeerListeners() {
+            listen(SimWorld.PEER_PORT, ListenerKind.PEER);
+            return CompletableFuture.completedFuture(new Peers(
+                    world.network.of(node.machine(), process, "node-" + node.id),
+                    CompletableFuture.completedFuture(null),
+                    SimThreads.syncing(
+                            SimThreads.syncing(process, process, node.diskDelay), process, node.secondVolume)));
+        }
+
+        @Override
+        public CompletionStage<?> openClientListeners() {
+            listen(SimWorld.CLIENT_PORT, ListenerKind.CLIENT);
+            return CompletableFuture.completedFuture(null);
+        }
+
+        private void listen(int port, ListenerKind kind) {
+            var apis = BrokerAccess.apis(broker);
+            world.network.listen(node.machine(), port, process, peer -> {
+                if (kind == ListenerKind.CLIENT) {
+                    clients.add(peer);
+                }
+                return new ServedConnection(process, apis, kind, peer, world.repeatedCalls);
+            });
+        }
+
+        @Override
+        public void disconnectClients() {
+            clients.forEach(SimServer.Peer::close);
+            clients.clear();
+        }
+
+        @Override
+        public LinkPorts linkPorts() {
+            return LinkPorts.plaintext(world.network.of(node.machine(), process, "link-" + node.id));
+        }
     }
 
     /** Runs a controlled shutdown, and calls {@code ended} when the process may exit. */
@@ -270,7 +299,7 @@ public final class SimBrokerProcess {
         }
         relays.forEach(OutboxRelay::stop);
         broker.controlledShutdown(HAND_OVER_MAX)
-                .thenCompose(any -> world.hasGroups ? broker.stopGroups() : CompletableFuture.completedFuture(null))
+                .thenCompose(any -> broker.stopGroups())
                 .thenCompose(any -> {
                     world.network.stopListening(node.machine(), SimWorld.CLIENT_PORT);
                     return broker.stop(membership.brokerEpoch());

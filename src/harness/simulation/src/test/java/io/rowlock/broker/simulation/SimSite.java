@@ -72,7 +72,7 @@ public final class SimSite {
     public SimSite(long seed, Map<String, String> own, @Nullable SimSite neighbor) {
         Map<String, String> settings = new HashMap<>(BackupScenarios.settings());
         settings.putAll(own);
-        world = new SimWorld(seed, Durability.FSYNC, settings, true, neighbor == null ? null : neighbor.world);
+        world = new SimWorld(seed, Durability.FSYNC, settings, neighbor == null ? null : neighbor.world);
         bucket = world.addBucket();
         node = new SimNode(world, 1);
         client = new SimClient(world, "client", 1, new TopicShape(world.random.uuid(), "", 0));

@@ -45,7 +45,6 @@ import io.rowlock.broker.cluster.undo.TopicRestore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -294,8 +293,10 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
 
     @Override
     public CompletionStage<Committed<Boolean>> balance(int nodeId, long brokerEpoch, BalancerChange change) {
-        return ask(
-                to -> Objects.requireNonNull(world.balancer()).observe(() -> to.balance(nodeId, brokerEpoch, change)));
+        BalancerInvariants checks = world.balancer();
+        return ask(to -> checks == null
+                ? to.balance(nodeId, brokerEpoch, change)
+                : checks.observe(() -> to.balance(nodeId, brokerEpoch, change)));
     }
 
     @Override

@@ -220,7 +220,9 @@ final class SimTransactionalProducer {
             if (producer.v2()) {
                 useEpoch(response.producerId(), response.producerEpoch());
             }
-            if (!commit || application.onCommitted()) {
+            if (!commit && needsNewEpoch && world.nowMillis() < world.idleAfterAbortUntilMillis) {
+                world.events.count("producers idle after an abort");
+            } else if (!commit || application.onCommitted()) {
                 next();
             }
         });

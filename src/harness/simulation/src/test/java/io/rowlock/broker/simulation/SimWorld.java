@@ -43,13 +43,11 @@ public final class SimWorld {
     final Map<Integer, String> racks = new HashMap<>();
 
     public final Map<String, String> settings;
-    /** Whether the cluster has groups and transactions, which cost each node several store calls per second. */
-    final boolean hasGroups;
+    /** Whether the workloads commit offsets and run transactions, which makes a history slower. */
+    final boolean hasGroupClients;
 
-    final boolean hasLinks;
-
-    /** Whether the nodes check for sick ones. Set it before they start. */
-    boolean hasDemotions;
+    /** Until this time, a producer does nothing more after an abort that needs a new epoch. */
+    long idleAfterAbortUntilMillis;
 
     private final long seed;
     private final String machinePrefix;
@@ -60,24 +58,14 @@ public final class SimWorld {
     private final List<Throwable> failures = new ArrayList<>();
 
     public SimWorld(long seed, Durability durability, Map<String, String> settings) {
-        this(seed, durability, settings, false);
-    }
-
-    public SimWorld(long seed, Durability durability, Map<String, String> settings, boolean hasLinks) {
-        this(seed, durability, settings, hasLinks, null);
+        this(seed, durability, settings, null);
     }
 
     /** @param neighbor another cluster with another seed, whose time and network this one shares */
-    public SimWorld(
-            long seed,
-            Durability durability,
-            Map<String, String> settings,
-            boolean hasLinks,
-            @Nullable SimWorld neighbor) {
+    public SimWorld(long seed, Durability durability, Map<String, String> settings, @Nullable SimWorld neighbor) {
         this.clock = neighbor == null ? new SimClock() : neighbor.clock;
         this.scheduler = neighbor == null ? new SimScheduler(clock) : neighbor.scheduler;
         this.machinePrefix = neighbor == null ? "node-" : "site-" + seed + "-node-";
-        this.hasLinks = hasLinks;
         this.seed = seed;
         this.random = new SimRandom(seed);
         this.network =
@@ -87,7 +75,7 @@ public final class SimWorld {
         this.durability = durability;
         this.everUnsynced = durability != Durability.FSYNC;
         this.settings = settings;
-        this.hasGroups = hasLinks || chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
+        this.hasGroupClients = chanceOf("groups").chance(WITH_GROUPS_PER_MILLE);
     }
 
     /** Gives the nodes a bucket. Call it before they start. */
@@ -102,8 +90,8 @@ public final class SimWorld {
         return bucket;
     }
 
-    /** Makes the nodes run the balancer, under these checks. Call it before they start. */
-    void addBalancer(BalancerInvariants checks) {
+    /** Checks each commit of the balancer. Call it before the nodes start. */
+    void checkBalancer(BalancerInvariants checks) {
         balancer = checks;
     }
 

@@ -39,9 +39,9 @@ final class TransactionWorkload implements Invariant {
         this.history = new TransactionHistory(cluster);
     }
 
-    /** Does nothing in a cluster without coordinators. Call it before the nodes have acquired their slots. */
+    /** Does nothing in a cluster without group clients. Call it before the nodes have acquired their slots. */
     void start() {
-        if (!world.hasGroups) {
+        if (!world.hasGroupClients) {
             return;
         }
         applications.add(new SimTransactionalApplication(cluster, history, "v1", 0));

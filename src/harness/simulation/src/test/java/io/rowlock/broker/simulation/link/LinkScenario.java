@@ -42,7 +42,7 @@ abstract class LinkScenario {
     private final SimClient operator;
 
     LinkScenario(Map<String, String> brokerSettings) {
-        world = new SimWorld(1, Durability.FSYNC, brokerSettings, true);
+        world = new SimWorld(1, Durability.FSYNC, brokerSettings);
         cluster = new SimCluster(world, 3);
         operator = new SimClient(world, "operator", 3, cluster.topic);
         source = new SimSource(cluster, 0);

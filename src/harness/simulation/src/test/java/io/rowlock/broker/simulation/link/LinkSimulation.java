@@ -65,8 +65,7 @@ public final class LinkSimulation extends SeededSimulation {
             this.world = new SimWorld(
                     seed,
                     List.of(Durability.values()).get(Math.floorMod(seed, 3)),
-                    Map.of("replica.lag.time.max.ms", "4000"),
-                    true);
+                    Map.of("replica.lag.time.max.ms", "4000"));
             this.cluster = new SimCluster(world, 3);
             this.random = world.chanceOf("link");
             this.deletes = random.chance(400);

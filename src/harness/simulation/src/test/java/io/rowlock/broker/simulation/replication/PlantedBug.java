@@ -17,14 +17,14 @@ enum PlantedBug {
             new Change("partition.isr.IsrState", "new LinkedHashSet<>(maximalIsr)", "new LinkedHashSet<>()")),
     ADDITION_IN_FLIGHT_IS_FORGOTTEN(
             SeededCluster.class,
-            29,
+            33,
             new Change(
                     "partition.LeaderRole",
                     "for (int member : isr.maximalIsr())",
                     "for (int member : isr.committedIsr())")),
     REGISTRATION_RAISES_NO_EPOCH(
             SeededPowerLosses.class,
-            4,
+            5,
             new Change(
                     "cluster.rules.PartitionRules", "return p.withLeader(nodeId, p.inSyncReplicas());", "return p;")),
     IN_SYNC_AFTER_AN_UNCLEAN_RESTART(
@@ -80,15 +80,15 @@ enum PlantedBug {
     /** The coordinator does not retry a marker that met a former leader. */
     MARKER_IS_LOST(
             SeededTransactions.class,
-            50,
+            68,
             new Change(
                     "transaction.peer.MarkerSender",
                     "error == ErrorCode.NONE || error == ErrorCode.INVALID_PRODUCER_EPOCH",
                     "error == ErrorCode.NONE || error == ErrorCode.INVALID_PRODUCER_EPOCH"
                             + " || error == ErrorCode.NOT_LEADER_OR_FOLLOWER")),
     LATE_WRITE_AFTER_AN_ABORT(
-            SeededTransactions.class,
-            261,
+            SeededLateWrites.class,
+            6,
             new Change(
                     "transaction.state.TransactionMachine",
                     "included ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE",
@@ -106,7 +106,7 @@ enum PlantedBug {
             new Change("coordinator.memory.InMemoryTransactionStore", "if (decided.state().isCommit()", "if (true")),
     DELAYED_V1_MARKER_ENDS_THE_NEXT_TRANSACTION(
             SeededTransactions.class,
-            44,
+            66,
             new Change(
                     "partition.LeaderTransactions",
                     "marker.transactionNumber() < current.transactionNumber()",
@@ -142,6 +142,9 @@ enum PlantedBug {
 
     /** The same simulation of a broker without the bug. */
     LongFunction<@Nullable String> control() {
+        if (simulation == SeededLateWrites.class) {
+            return new SeededLateWrites();
+        }
         if (simulation == SeededPowerLosses.class) {
             return new SeededPowerLosses();
         }
