@@ -210,6 +210,17 @@ class TieredHistoryScenariosTest extends BackupScenarios {
         assertThat(readAsSink(3, leader().leaderEpoch()).divergingOffset()).isEqualTo(-1);
     }
 
+    /** Without the bound, the sink would not notice an unclean election that replaces the records before its position. */
+    @Test
+    void aSinkPositionWithoutAnEpochGetsTheLeadersEpochAsItsBound() {
+        start(NOT_EVICTING);
+        produce("a", "1");
+
+        SinkResult result = readAsSink(1, PositionEpoch.UNKNOWN);
+
+        assertThat(result.lastEpoch()).isEqualTo(PositionEpoch.atMost(leader().leaderEpoch()));
+    }
+
     @Test
     void aSinkWaitsWhileTheLeadersManifestLacksItsPosition() {
         start(NOT_EVICTING);
