@@ -65,7 +65,7 @@ class PostgresBinariesTest {
     void unpacksAgainOverDamagedPrograms() throws IOException {
         Path target = directory.resolve("bin-" + PostgresBinaries.version());
         Files.createFile(Files.createDirectories(target.resolve("bin")).resolve("postgres"));
-        shell("chmod -R a-wx bin-*/bin");
+        shell("chmod a-wx bin-*/bin/postgres bin-*/bin");
         Path postgres = PostgresBinaries.unpack(directory).resolve("bin/postgres");
         assertThat(PostgresCommand.run(List.of(postgres.toString(), "--version"), Duration.ofMinutes(1))
                         .output())

@@ -140,7 +140,8 @@ class ApicurioSerdesTest {
             assertThat(serde.deserializer().deserialize("orders", bytes)).hasToString("{\"n\":1}");
             assertThat(decode(bytes)).isEqualTo("{'n':1}");
             assertThatThrownBy(() -> serde.serializer().serialize("orders", Map.of("n", "one")))
-                    .hasStackTraceContaining("integer expected");
+                    // The validator translates the rest of its message.
+                    .hasStackTraceContaining("against json schema with message: $.n");
         }
     }
 

@@ -76,7 +76,7 @@ class HostileRecordsTest {
         lying.writeZero(10);
         assertThatThrownBy(() -> new SnappyFramedInputStream(lying, LIMIT).read())
                 .isInstanceOf(IOException.class)
-                .hasMessageMatching(".*2,?147,?483,?647.*");
+                .hasMessageMatching(".*2\\D?147\\D?483\\D?647.*");
 
         byte[] dense = new byte[1 << 20];
         ByteBuf honest = Unpooled.wrappedBuffer(Snappy.compress(dense));

@@ -1,11 +1,13 @@
 package io.rowlock.store.jdbc;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.store.database.RecordingSocketFactory;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -72,11 +74,13 @@ class StoreFailuresTest {
 
             SQLException refused =
                     catchThrowableOfType(SQLException.class, () -> DriverManager.getConnection(url, "a", "b"));
+            // The operating system words this cause, in the user's language.
+            assertThat(refused.getCause()).isInstanceOf(ConnectException.class);
             SQLException poolTimeout = new SQLException("Acquisition timeout");
 
             for (SQLException failure : List.of(refused, poolTimeout)) {
                 assertThat(StoreFailures.translate(failure, RecordingSocketFactory::withLastFailure))
-                        .hasMessageContaining(server + " (address 127.0.0.1) failed: Connection refused");
+                        .hasMessageContaining(server + " (address 127.0.0.1) failed: " + requireNonNull(refused.getCause()).getMessage());
             }
         }
     }
