@@ -11,10 +11,12 @@ import org.apache.kafka.common.protocol.types.TaggedFields;
 import org.apache.kafka.common.protocol.types.Type;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Valid messages of as many and as small elements as fit: the most memory that a byte on the wire can cost. */
+@Tag("safety") // This module lacks the test kit and its @SafetyTier.
 class ElementLimitTest {
     private static final int ELEMENTS = 2000;
     private static final int[] INNER_ELEMENTS = {0, 1, 20};

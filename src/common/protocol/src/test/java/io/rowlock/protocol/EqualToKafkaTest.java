@@ -13,11 +13,13 @@ import java.util.zip.ZipFile;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.common.protocol.types.Schema;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every message in every version, judged by kafka-clients: byte for byte, in both directions. */
+@Tag("safety") // This module lacks the test kit and its @SafetyTier.
 class EqualToKafkaTest {
     private static final int CASES_PER_VERSION = 25;
     private static final int CASES_ACROSS_VERSIONS = 6;

@@ -9,6 +9,7 @@ import io.rowlock.protocol.message.CreateAclsRequest.AclCreation;
 import io.rowlock.protocol.message.DeleteAclsRequest;
 import io.rowlock.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.rowlock.protocol.message.DescribeAclsRequest;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Kafka's admin client manages ACLs on a cluster that does not enforce them yet. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class AclApisTest {
 
     static final Set<ApiKey> SERVED = Set.of(ApiKey.DESCRIBE_ACLS, ApiKey.CREATE_ACLS, ApiKey.DELETE_ACLS);

@@ -22,6 +22,7 @@ import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.TimestampType;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** Topics that say how their batches are to be compressed, on a node whose topics have lz4 unless they say otherwise. */
+@SafetyTier
 class CompressionTypeTest extends OnOneBroker {
 
     private static final int VERSION = 13;

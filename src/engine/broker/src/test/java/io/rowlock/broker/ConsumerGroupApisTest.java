@@ -25,6 +25,7 @@ import io.rowlock.protocol.message.OffsetDeleteRequest;
 import io.rowlock.protocol.message.OffsetDeleteResponse;
 import io.rowlock.protocol.message.OffsetFetchRequest;
 import io.rowlock.protocol.message.OffsetFetchResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.util.List;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** ConsumerGroupHeartbeat and ConsumerGroupDescribe on the wire, and the other group APIs on a consumer group. */
+@SafetyTier
 class ConsumerGroupApisTest extends GroupApisFixture {
 
     static final Set<ApiKey> SERVED = Set.of(ApiKey.CONSUMER_GROUP_HEARTBEAT, ApiKey.CONSUMER_GROUP_DESCRIBE);

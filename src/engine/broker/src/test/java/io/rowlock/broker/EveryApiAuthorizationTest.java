@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.InitProducerIdRequest;
 import io.rowlock.protocol.message.ListTransactionsRequest;
 import io.rowlock.protocol.message.ListTransactionsResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every version of every advertised API requires Kafka's rights. A new API fails here until {@link GuardedRequests} has it. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class EveryApiAuthorizationTest {
 
     /**

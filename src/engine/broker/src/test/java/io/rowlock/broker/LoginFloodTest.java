@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that connections which never log in are bounded, and block neither authenticated clients nor new ones. */
 @SuppressWarnings("NullAway.Init") // each test calls start()
+@SafetyTier
 class LoginFloodTest {
     private static final int PENDING_MAX = 1_000;
     private static final int PENDING_BYTES_MAX = 8 << 20;
@@ -109,7 +110,6 @@ class LoginFloodTest {
 
     /** SCRAM needs no thread of the pool. */
     @Test
-    @SafetyTier
     void aSaturatedLoginPoolRejectsOnlyFurtherChecks() throws Exception {
         start(SecurityProtocol.SASL_PLAINTEXT);
         broker.logins().hold();

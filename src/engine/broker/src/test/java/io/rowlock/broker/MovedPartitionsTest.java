@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partitions move between brokers with real disks and sockets. */
 @Timeout(300)
+@SafetyTier
 class MovedPartitionsTest {
 
     private static final int ALL = -1;
@@ -93,7 +94,6 @@ class MovedPartitionsTest {
 
     /** The balancer begins only when its node has held the lease for a whole period. */
     @Test
-    @SafetyTier
     void theBalancerMovesTheRecordsOffARetiringNode() throws IOException {
         try (ClusterInProcess cluster = new ClusterInProcess(data, 3, Durability.ASYNC, Map.of())) {
             TopicInfo topic = cluster.create(1, List.of(1, 3), Map.of());

@@ -13,6 +13,7 @@ import io.rowlock.protocol.message.AlterClientQuotasRequest;
 import io.rowlock.protocol.message.AlterClientQuotasResponse;
 import io.rowlock.protocol.message.DescribeClientQuotasRequest;
 import io.rowlock.protocol.message.DescribeClientQuotasResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Quotas as Kafka's Java clients manage and meet them. */
 @Timeout(120)
+@SafetyTier
 class QuotaTest {
 
     static final Set<ApiKey> SERVED = Set.of(ApiKey.DESCRIBE_CLIENT_QUOTAS, ApiKey.ALTER_CLIENT_QUOTAS);

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.membership.LastSeenMetadataFile;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.ports.RealDisk;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A failover of the store that loses only transaction writes, on 2 brokers in this process. */
 @Timeout(120)
+@SafetyTier
 class RestoredTransactionsTest {
 
     private final List<AutoCloseable> clients = new ArrayList<>();

@@ -3,6 +3,7 @@ package io.rowlock.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.partition.storage.Durability;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings({"NullAway.Init", "FutureReturnValueIgnored"}) // A failed send shows as a missing record.
+@SafetyTier
 class ShareConsumersTest {
     private static final Duration POLL = Duration.ofMillis(20);
 

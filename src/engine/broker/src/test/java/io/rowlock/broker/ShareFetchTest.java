@@ -33,6 +33,7 @@ import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.protocol.record.RecordReader;
 import io.rowlock.testkit.LoggedWarnings;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(180)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init") // The lifecycle methods set the fields.
+@SafetyTier
 class ShareFetchTest {
     static final Set<ApiKey> SERVED = Set.of(ApiKey.SHARE_FETCH, ApiKey.SHARE_ACKNOWLEDGE);
 

@@ -21,6 +21,7 @@ import io.rowlock.protocol.message.ApiVersionsRequest;
 import io.rowlock.protocol.message.ApiVersionsResponse;
 import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.TestCertificate;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SafetyTier
 class TlsListenerTest {
     private final TestCertificate authority = TestCertificate.authority("CN=authority");
     private final LoggedWarnings audit = new LoggedWarnings(AuditLog.CATEGORY);

@@ -7,6 +7,7 @@ import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.EndTxnRequest;
 import io.rowlock.protocol.message.EndTxnResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 @SuppressWarnings({"NullAway.Init", "FutureReturnValueIgnored"
 }) // Each test calls start(). A failed send fails the commit.
+@SafetyTier
 class TransactionalClientsTest {
 
     private final List<AutoCloseable> clients = new ArrayList<>();

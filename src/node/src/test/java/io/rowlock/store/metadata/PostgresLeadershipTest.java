@@ -18,6 +18,7 @@ import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
 import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.store.jdbc.Sql;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import jakarta.inject.Inject;
 import java.sql.Connection;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the leadership contracts on PostgreSQL. */
 @QuarkusTest
 @QuarkusTestResource(PostgresResource.class)
+@SafetyTier
 class PostgresLeadershipTest extends BalancerContract {
 
     private final AgroalDataSource dataSource;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
  * Compares the GraalVM reachability metadata for the codec libraries with the lookups that {@link CodecLinks} observes.
  */
 @Timeout(120)
+@Tag("safety") // This module lacks the test kit and its @SafetyTier.
 class NativeImageMetadataTest {
     private static final Path FILE =
             Path.of("src/main/resources/META-INF/native-image/io.rowlock/rowlock-protocol/reachability-metadata.json");

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * -Drowlock.fuzz.seed} in another way, {@code -Drowlock.fuzz.keep=<file>} writes the corpus that has grown, and {@code
  * -Drowlock.fuzz.input=<file>} sends what a failed run has written.
  */
+@SafetyTier
 class ListenerFuzzTest {
     private static final Duration TIME = Duration.parse(System.getProperty("rowlock.fuzz.time", "PT30S"));
     private static final long SEED = Long.getLong("rowlock.fuzz.seed", 1);
@@ -59,7 +60,6 @@ class ListenerFuzzTest {
     }
 
     @Test
-    @SafetyTier
     void whateverIsSentHarmsNobody() throws Exception {
         Corpus corpus = seeded();
         long end = System.nanoTime() + TIME.toNanos();

@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfi
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.PushTelemetryRequest;
 import io.rowlock.protocol.message.PushTelemetryResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The telemetry APIs and the subscriptions, over the wire. */
 @Timeout(120)
+@SafetyTier
 class TelemetryApisTest {
     private static final int MAX_BYTES = 100_000;
     private static final byte CLIENT_METRICS = 16;

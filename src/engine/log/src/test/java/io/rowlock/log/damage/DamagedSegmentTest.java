@@ -30,6 +30,7 @@ import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimulatedCrashException;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests verified reads, the scrub and the rewriter on a log with transactions and two leader epochs. */
+@SafetyTier
 class DamagedSegmentTest {
     private static final Path DIRECTORY = Path.of("/data/topic-0");
     private static final Path FIRST = LogFiles.log(DIRECTORY, 0);

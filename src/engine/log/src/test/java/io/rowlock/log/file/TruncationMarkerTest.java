@@ -19,6 +19,7 @@ import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimulatedCrashException;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Kills a process at each step of a truncation. The next process appends, and then the machine loses power. */
+@SafetyTier
 class TruncationMarkerTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");

@@ -18,6 +18,7 @@ import io.rowlock.testkit.SimClock;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimulatedCrashException;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cuts the power at each step of a truncation that keeps an unsynced batch, which ends a few bytes into a sector. */
+@SafetyTier
 class InterruptedTruncationTest {
 
     private static final Path DIRECTORY = Path.of("/data/t-0");

@@ -12,6 +12,7 @@ import io.rowlock.protocol.link.LinkSettingNames;
 import io.rowlock.protocol.message.AlterLinkRequest;
 import io.rowlock.protocol.message.AlterLinkRequest.LinkSetting;
 import io.rowlock.protocol.message.AlterLinkResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @SuppressWarnings("NullAway.Init")
+@SafetyTier
 class LinksApiTest extends OnOneNode {
 
     private HttpFixture source;

@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsRe
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Both APIs that change settings; they differ in form alone. */
+@SafetyTier
 class AlterConfigsTest {
 
     private static final int TOPIC = 2;

@@ -12,6 +12,7 @@ import io.rowlock.protocol.message.SaslAuthenticateRequest;
 import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import io.rowlock.protocol.message.SaslHandshakeRequest;
 import io.rowlock.testkit.LoggedWarnings;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * request may be served, and no parser may throw. {@code -Drowlock.fuzz.seed} and {@code -Drowlock.fuzz.logins} vary the run.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class SaslFuzzTest {
 
     private static final long SEED = Long.getLong("rowlock.fuzz.seed", 1);

@@ -15,6 +15,7 @@ import io.rowlock.protocol.message.SaslAuthenticateResponse;
 import io.rowlock.protocol.message.SaslHandshakeRequest;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import io.rowlock.testkit.LoggedWarnings;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The states of a connection to a SASL listener, request by request. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class SaslSessionTest {
 
     private static final short FAILED = ErrorCode.SASL_AUTHENTICATION_FAILED.code();

@@ -11,6 +11,7 @@ import io.rowlock.protocol.message.AlterUserScramCredentialsRequest;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.rowlock.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.rowlock.protocol.message.AlterUserScramCredentialsResponse;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Manages users with Kafka's admin client, and logs in as them. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SafetyTier
 class ScramUsersTest {
 
     private SaslBroker broker;

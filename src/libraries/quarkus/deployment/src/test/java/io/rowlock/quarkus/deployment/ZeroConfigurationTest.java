@@ -8,6 +8,7 @@ import io.rowlock.connector.Record;
 import io.rowlock.connector.Serializer;
 import io.rowlock.quarkus.ObjectMapperDeserializer;
 import io.rowlock.quarkus.test.RowlockCompanion;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.providers.extension.HealthCenter;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An application with the extension and no configuration. */
+@SafetyTier
 class ZeroConfigurationTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.sql.SourceSettings;
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the Dev Service's broker uses the schemas of its registry. */
+@SafetyTier
 class SchemasTest {
 
     @Test

@@ -2,6 +2,7 @@ package io.rowlock.spring.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 
 @SpringBootTest
 @EmbeddedRowlock
+@SafetyTier
 class GuaranteeLogTest {
     private static final String LISTENER = "Listener " + ServiceListeners.class.getName();
 

@@ -3,6 +3,7 @@ package io.rowlock.spring.test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.spring.RowlockAutoConfiguration;
+import io.rowlock.testkit.tier.SafetyTier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 @SpringBootTest
 @EmbeddedRowlock
+@SafetyTier
 class RejectedListenersTest {
     private final JdbcConnectionDetails database;
     private final ApplicationContextRunner application;
