@@ -151,7 +151,7 @@
     <!-- How many of a module's test classes run at once, each in its own JVM. -->
     <test.forks>1</test.forks>
     <!-- The default tier prints failures and each module's totals. The slower tiers also list each class. -->
-    <surefire.printSummary>false</surefire.printSummary>
+    <test.quiet>true</test.quiet>
     <!-- The profiles "safety" and "long" select the other tiers: see docs/contributing/testing.md. -->
     <test.tier>default</test.tier>
     <test.groups>!safety &amp; !long</test.groups>
@@ -608,6 +608,9 @@
             <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</excludedEnvironmentVariables>
             <!-- With -Dtest and -am, most modules have no such test. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+            <statelessTestsetInfoReporter>
+              <disable>${test.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
           </configuration>
@@ -891,6 +894,7 @@
       </activation>
       <properties>
         <harness.groups>!safety &amp; !long</harness.groups>
+        <test.quiet>false</test.quiet>
       </properties>
     </profile>
 
@@ -899,7 +903,7 @@
       <id>safety</id>
       <properties>
         <test.tier>safety</test.tier>
-        <surefire.printSummary>true</surefire.printSummary>
+        <test.quiet>false</test.quiet>
         <test.groups>safety &amp; !long</test.groups>
         <harness.groups>(safety | !default) &amp; !long</harness.groups>
         <simulation.tuning>${light.optimizing.jit} -Xms1g</simulation.tuning>
@@ -914,7 +918,7 @@
       <id>long</id>
       <properties>
         <test.tier>long</test.tier>
-        <surefire.printSummary>true</surefire.printSummary>
+        <test.quiet>false</test.quiet>
         <test.groups>long | safety</test.groups>
         <harness.groups>long | safety | !default</harness.groups>
         <simulation.tuning>${light.optimizing.jit} -Xms1g</simulation.tuning>
