@@ -13,6 +13,9 @@ public final class DebianGo {
     /** The build cache, which all tests of a checkout share. */
     public static final Path GOCACHE = ProjectLayout.root().resolve("src/harness/systemtest/target/cache/go");
 
+    /** Sarama's binding to zstd takes over a minute to compile with optimization. */
+    public static final String CGO_CFLAGS = "-O0";
+
     private DebianGo() {}
 
     /** Skips the test where a part is missing, and fails on CI. */

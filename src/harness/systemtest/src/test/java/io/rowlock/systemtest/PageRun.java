@@ -42,6 +42,7 @@ public final class PageRun implements AutoCloseable {
         environment = new ArrayList<>(List.of(
                 "PATH=" + Path.of(ServerProcess.java()).getParent() + ":/usr/bin:/bin:" + System.getenv("PATH"),
                 "GOCACHE=" + DebianGo.GOCACHE,
+                "CGO_CFLAGS=" + DebianGo.CGO_CFLAGS,
                 "KAFKA_HOME=" + ProjectLayout.kafkaHome(),
                 "BROKERS=" + broker.bootstrap(),
                 "PGHOST=" + url.getHost(),

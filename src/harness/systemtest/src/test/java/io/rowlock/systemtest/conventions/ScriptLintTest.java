@@ -66,6 +66,7 @@ class ScriptLintTest {
                 "GO111MODULE=off",
                 "GOPATH=" + DebianGo.GOPATH,
                 "GOCACHE=" + DebianGo.GOCACHE,
+                "CGO_CFLAGS=" + DebianGo.CGO_CFLAGS,
                 "go",
                 "vet",
                 file.toString());

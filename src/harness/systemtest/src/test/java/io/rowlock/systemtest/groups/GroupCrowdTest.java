@@ -6,6 +6,7 @@ import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.load.GroupCrowd;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests many groups at once. {@code src/harness/bench} measures the cost of 1,000 groups. */
 @ExtendWith(SharedBroker.class)
+@LongTier
 class GroupCrowdTest {
     private static final int GROUPS = 100;
     private static final int MEMBERS = 3;

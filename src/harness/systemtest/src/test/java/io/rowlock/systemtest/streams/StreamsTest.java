@@ -9,7 +9,7 @@ import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.KafkaTool;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.streams.StreamsInput.Kind;
-import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
         version = "4.4.0",
         what =
                 "word count, windows, suppression, sessions, joins of tables and streams, at least once; applications and broker killed and restarted, standby replicas, application reset")
-@SafetyTier
+@LongTier
 class StreamsTest {
     private static final int KILLS = Integer.getInteger("rowlock.systemtest.streams-kills", 1);
     private static final String APPLICATION = "regatta";
