@@ -18,7 +18,6 @@ import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
 import io.rowlock.net.VertxInternals;
 import io.rowlock.testkit.project.PackageCycles;
-import io.rowlock.testkit.tier.SafetyTier;
 
 /** The architecture rules, checked on every class that runs in a node. */
 @AnalyzeClasses(packages = "io.rowlock", importOptions = ArchitectureTest.ProductionClasses.class)

@@ -31,7 +31,8 @@ class EqualToKafkaTest {
     @Test
     void everySchemaWithVersionsHasAMessage() throws IOException, URISyntaxException {
         List<String> expected = new ArrayList<>();
-        File jar = new File(Errors.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        File jar = new File(
+                Errors.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         try (ZipFile zip = new ZipFile(jar)) {
             for (ZipEntry entry : zip.stream().toList()) {
                 if (entry.getName().matches("common/message/.*\\.json")) {

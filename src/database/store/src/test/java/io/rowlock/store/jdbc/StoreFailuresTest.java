@@ -80,7 +80,8 @@ class StoreFailuresTest {
 
             for (SQLException failure : List.of(refused, poolTimeout)) {
                 assertThat(StoreFailures.translate(failure, RecordingSocketFactory::withLastFailure))
-                        .hasMessageContaining(server + " (address 127.0.0.1) failed: " + requireNonNull(refused.getCause()).getMessage());
+                        .hasMessageContaining(server + " (address 127.0.0.1) failed: "
+                                + requireNonNull(refused.getCause()).getMessage());
             }
         }
     }

@@ -119,9 +119,9 @@ class PackagedNodeTest {
 
     private void createTopicsAndRights() {
         try (Admin admin = Admin.create(login(ADMIN, Map.of("bootstrap.servers", node.bootstrap())))) {
-            Clients.done(admin.createTopics(
-                            List.of(new NewTopic(ORDERS, 1, (short) 1), new NewTopic(PACKED, 1, (short) 1)))
-                    .all());
+            Clients.done(
+                    admin.createTopics(List.of(new NewTopic(ORDERS, 1, (short) 1), new NewTopic(PACKED, 1, (short) 1)))
+                            .all());
             Rights.createUser(admin, GUEST, PASSWORD);
             Rights.grant(
                     admin,

@@ -72,7 +72,8 @@ final class RecordedNode implements AutoCloseable {
     RecordedNode withDatabases() throws IOException {
         if (release.isAtLeast(Release.SECOND)) {
             SampleOutbox.createRolesAndDatabase(postgres.access());
-            OutboxDatabase.run(applicationDatabase().owner(), Files.readString(release.file("application-database.sql")));
+            OutboxDatabase.run(
+                    applicationDatabase().owner(), Files.readString(release.file("application-database.sql")));
             SampleState.nodeSettings().forEach(process::set);
             SampleState.outboxSettings(applicationDatabase()).forEach(process::set);
         }

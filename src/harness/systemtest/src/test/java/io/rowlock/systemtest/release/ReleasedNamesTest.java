@@ -141,7 +141,11 @@ class ReleasedNamesTest {
             Config allSet = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "all-set-" + release));
             settings.forEach((name, value) -> assertSetting(allSet, name, value));
             // Kafka lacks these settings, so a topic lists them only while they are set.
-            settings.keySet().removeIf(name -> name.startsWith("confluent.") || name.endsWith(".schema.validation") || name.equals("deletion.protection") || name.equals("remote.log.outage.policy"));
+            settings.keySet()
+                    .removeIf(name -> name.startsWith("confluent.")
+                            || name.endsWith(".schema.validation")
+                            || name.equals("deletion.protection")
+                            || name.equals("remote.log.outage.policy"));
             Config defaults = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "defaults-" + release));
             settings.forEach((name, value) -> assertSetting(defaults, name, value));
         }
