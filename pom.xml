@@ -884,7 +884,7 @@
       </build>
     </profile>
 
-    <!-- An unmarked test that -Dtest names runs without a profile, in any module. -->
+    <!-- A test that -Dtest names needs no profile if it is unmarked, or in the safety tier of a product's module. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -893,6 +893,7 @@
         </property>
       </activation>
       <properties>
+        <test.groups>!long</test.groups>
         <harness.groups>!safety &amp; !long</harness.groups>
         <test.quiet>false</test.quiet>
       </properties>
