@@ -17,8 +17,7 @@
   <properties>
     <skipTests>${skip.system}</skipTests>
     <test.groups>${harness.groups}</test.groups>
-    <!-- A running cluster uses CPU time while it waits. On 2 cores, three classes at once take longer than two. -->
-    <test.forks>2</test.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
@@ -139,6 +138,11 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
