@@ -1,9 +1,11 @@
 package io.rowlock.connector;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.testkit.tier.LongTier;
 import java.util.Map;
 
 /** Runs the contract on SmallRye's Kafka connector. */
+@LongTier
 class SmallRyeKafkaMigrationTest extends MigrationContract {
 
     SmallRyeKafkaMigrationTest() {

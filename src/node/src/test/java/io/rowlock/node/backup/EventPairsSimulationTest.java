@@ -32,16 +32,16 @@ class EventPairsSimulationTest {
         quiet.close();
     }
 
-    /** The fixed seeds are all pairs. Higher ones add a third event. */
+    /** The long tier's seeds are all pairs. Higher ones add a third event. */
     @Test
     @Simulation
     void anApplicationContinuesAfterAnyTwoEvents() throws InterruptedException {
         int count = EVENTS.size();
         Set<List<String>> passed = ConcurrentHashMap.newKeySet();
-        // Each seed is one pair of events, and every tier runs them all.
-        Seeds seeds = Seeds.of(count * count, count * count);
+        Seeds seeds = Seeds.of(count * count);
         seeds.run(
-                seed -> {
+                number -> {
+                    long seed = spread(number, count);
                     List<String> events = LongStream.iterate(seed, rest -> rest / count)
                             .limit(seed < (long) count * count ? 2 : 3)
                             .mapToObj(rest -> EVENTS.get(Math.floorMod(rest, count)))
@@ -50,7 +50,13 @@ class EventPairsSimulationTest {
                     return events;
                 },
                 passed::add);
-        assertThat(passed).hasSizeGreaterThanOrEqualTo(seeds.includeTheFixedOnes() ? count * count : 1);
+        int distinct = Math.min(seeds.count(), count * count);
+        assertThat(passed).hasSizeGreaterThanOrEqualTo(seeds.includeTheFixedOnes() ? distinct : 1);
+    }
+
+    /** Orders the pairs so that the safety tier's quarter has each event equally often, in both positions. */
+    private static long spread(long number, long count) {
+        return number < count * count ? number % count + count * ((number + number / count) % count) : number;
     }
 
     /** In this seed, the topic of the SQL position is re-created before its restore. */
