@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** Runs a test in the long tier only, and so not in CI. On a method, it overrides the tier of the class. */
+/** Runs a test in the long tier only, and so not in {@code .ci/run}. On a method, it overrides the tier of the class. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Tag("long")
