@@ -11,7 +11,7 @@
   <name>Rowlock</name>
   <description>A distributed, durable log for every Kafka client, coordinated by row locks in PostgreSQL</description>
 
-  <!-- A module may use only what its own pom lists: the directions are explained in docs/design/modules.md. -->
+  <!-- A module may use only what its own pom lists: the directions are explained in docs/design/overview.md#modules. -->
   <modules>
     <module>src/bom</module>
     <module>src/common/ports</module>
@@ -54,6 +54,7 @@
     <module>src/libraries/quarkus/deployment</module>
     <module>src/libraries/spring/starter</module>
     <module>src/libraries/spring/test</module>
+    <module>src/example/bank</module>
     <module>src/example/shop</module>
     <module>src/example/warehouse</module>
     <module>src/harness/testkit</module>
@@ -63,6 +64,8 @@
     <module>src/harness/reactive-app</module>
     <module>src/harness/ledger-app</module>
     <module>src/harness/spring-ledger-app</module>
+    <module>src/harness/year-app</module>
+    <module>src/harness/spring-year-app</module>
     <module>src/harness/microprofile-app</module>
     <module>src/harness/systemtest</module>
     <module>src/harness/contract</module>
@@ -518,6 +521,38 @@
         <version>${archunit.version}</version>
       </dependency>
       <dependency>
+        <groupId>org.reactivestreams</groupId>
+        <artifactId>reactive-streams-tck-flow</artifactId>
+        <version>1.0.4</version>
+        <!-- JUnit runs the cases, which need only TestNG's annotations and assertions. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.ant</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.inject</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>junit</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.platform</groupId>
+        <artifactId>jakarta.jakartaee-web-api</artifactId>
+        <version>10.0.0</version>
+        <!-- The jar contains these. -->
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>org.openjdk.jmh</groupId>
         <artifactId>jmh-core</artifactId>
         <version>${jmh.version}</version>
@@ -942,6 +977,7 @@
         <maven.clean.skip>true</maven.clean.skip>
         <maven.main.skip>true</maven.main.skip>
         <maven.resources.skip>true</maven.resources.skip>
+        <maven.war.skip>true</maven.war.skip>
         <mdep.skip>true</mdep.skip>
         <quarkus.build.skip>true</quarkus.build.skip>
         <quarkus.generate-code.skip>true</quarkus.generate-code.skip>

@@ -6,7 +6,7 @@ image:
   tag: latest
   pullSecrets: []
 
-# The pod rowlock-0 is node 0. Changing this number is all that scaling takes: see docs/deploy/kubernetes-scaling.md.
+# The pod rowlock-0 is node 0. Changing this number is all that scaling takes: see docs/deploy/kubernetes.md#scale.
 nodes: 3
 
 scaling:
@@ -20,7 +20,7 @@ scaling:
   # Rejects a decrease by "kubectl scale" or "kubectl edit". The policy is cluster-scoped, so installing it needs those rights.
   admissionPolicy: false
 
-# Topics, users and schemas, which a Job applies after each installation and upgrade: see docs/deploy/kubernetes-declarations.md.
+# Topics, users and schemas, which a Job applies after each installation and upgrade: see docs/deploy/kubernetes.md#declare-topics-users-and-schemas.
 declarations:
   # Leave this on when you remove the last declaration, or its user and ACLs stay.
   enabled: false
@@ -81,7 +81,7 @@ journalStorage:
   size: ""
   className: ""
 
-# The bucket for backups and tiered topics: see docs/deploy/bucket.md. Empty values leave the node's defaults.
+# The bucket for backups and tiered topics: see docs/manage/backup-and-restore.md#set-up-a-bucket. Empty values leave the node's defaults.
 objectStorage:
   # s3://bucket/prefix, or file:///directory on a volume that all nodes share. Empty means no bucket.
   url: ""
@@ -167,7 +167,7 @@ security:
   adminSecret: rowlock-admin
   # A secret with the keys tls.crt and tls.key, from cert-manager or from you. Nodes reload it when it changes.
   tlsSecret: rowlock-tls
-  # Lets pods log in with their service-account tokens: see docs/security/service-accounts.md.
+  # Lets pods log in with their service-account tokens: see docs/security/authentication.md#kubernetes-service-accounts.
   serviceAccounts:
     enabled: false
     # The audience of the pods' tokens. Empty means rowlock.<namespace>.svc.

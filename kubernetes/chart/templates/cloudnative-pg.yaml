@@ -22,6 +22,10 @@
 {{- if or (not $synchronous.failoverQuorum) $before127 (le (int $synchronous.number) (len $external)) }}
 {{- $_ := unset $synchronous "failoverQuorum" }}
 {{- end }}
+{{- /* One failed machine must not take the primary and its synchronous standby. */}}
+{{- if eq .Values.antiAffinity "required" }}
+{{- $_ := merge $spec (dict "affinity" (dict "podAntiAffinityType" "required")) }}
+{{- end }}
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:

@@ -8,6 +8,8 @@ metadata:
     # Deleting a Cluster deletes its volumes, so "helm uninstall" leaves it.
     helm.sh/resource-policy: keep
 spec:
+  affinity:
+    podAntiAffinityType: required
   bootstrap:
     initdb:
       database: rowlock

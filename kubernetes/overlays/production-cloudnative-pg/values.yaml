@@ -1,2 +1,3 @@
+antiAffinity: required
 postgresql:
   mode: cloudnative-pg

@@ -69,6 +69,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.eclipse</groupId>
+      <artifactId>yasson</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.reactivestreams</groupId>
+      <artifactId>reactive-streams-tck-flow</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-embedded</artifactId>
       <scope>test</scope>

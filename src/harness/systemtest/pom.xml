@@ -69,6 +69,19 @@
     </dependency>
     <dependency>
       <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-example-bank</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
       <artifactId>rowlock-example-warehouse</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
@@ -118,6 +131,30 @@
     <dependency>
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-spring-ledger-app</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-year-app</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-spring-year-app</artifactId>
       <version>${project.version}</version>
       <scope>provided</scope>
       <exclusions>

@@ -19,6 +19,10 @@
       <groupId>io.rowlock</groupId>
       <artifactId>rowlock-client</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-planner</artifactId>
+    </dependency>
   </dependencies>
 
   <profiles>

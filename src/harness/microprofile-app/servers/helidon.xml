@@ -34,6 +34,10 @@
       <groupId>io.helidon.microprofile.health</groupId>
       <artifactId>helidon-microprofile-health</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.datatype</groupId>
+      <artifactId>jackson-datatype-jsr310</artifactId>
+    </dependency>
   </dependencies>
 
   <build>

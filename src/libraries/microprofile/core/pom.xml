@@ -63,9 +63,25 @@
     </dependency>
     <!-- WildFly has it. A copy in the application would make WildFly's REST endpoints change from JSON-B to Jackson. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jsr310</artifactId>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <!-- Vert.x parses Cloud Events and OAuth responses with it. It has no such effect. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.reactivestreams</groupId>
+      <artifactId>reactive-streams-tck-flow</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -156,6 +172,11 @@
                 </filter>
               </filters>
               <relocations>
+                <!-- The server's threads must keep nothing of an application that is undeployed. -->
+                <relocation>
+                  <pattern>java.lang.ThreadLocal</pattern>
+                  <shadedPattern>io.rowlock.microprofile.core.PerThread</shadedPattern>
+                </relocation>
                 <!-- SmallRye's Message has methods that the standard's lacks. -->
                 <relocation>
                   <pattern>org.eclipse.microprofile.reactive.messaging.</pattern>

@@ -211,6 +211,28 @@ paths:
       responses:
         '204': {description: The partitions exist.}
         default: {$ref: '#/components/responses/Problem'}
+  /topics/{topic}/replication-factor:
+    parameters:
+    - {$ref: '#/components/parameters/topic'}
+    put:
+      operationId: setReplicationFactor
+      tags: [Topics]
+      summary: Change the replication factor
+      description: |
+        Starts the reassignments, which complete by themselves. Repeat the request until no partition is left: the last
+        one removes the throttle. Needs Describe, DescribeConfigs, Alter and AlterConfigs on the cluster.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ReplicationFactor'}
+      responses:
+        '200':
+          description: What is left to do.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ReplicationProgress'}
+        default: {$ref: '#/components/responses/Problem'}
   /topics/{topic}/purge:
     parameters:
     - {$ref: '#/components/parameters/topic'}
@@ -228,6 +250,34 @@ paths:
             schema: {$ref: '#/components/schemas/Purge'}
       responses:
         '204': {description: The records are deleted.}
+        default: {$ref: '#/components/responses/Problem'}
+  /topics/{topic}/consumers:
+    parameters:
+    - {$ref: '#/components/parameters/topic'}
+    get:
+      operationId: listTopicConsumers
+      tags: [Topics]
+      summary: List a topic's consumers of all kinds
+      description: |
+        Needs Describe on the topic, and lists the consumers whose group the user may describe.
+        If the consumers cannot be read, the list is empty and has a `warning`.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/filter'}
+      - name: sort
+        in: query
+        description: Sorts the whole list by this field. Null values come last.
+        schema:
+          type: string
+          enum: [name, kind, lag, unreadRecords, lagMs, recordsPerSecond]
+      - {$ref: '#/components/parameters/descending'}
+      responses:
+        '200':
+          description: A page, by name.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TopicConsumerPage'}
         default: {$ref: '#/components/responses/Problem'}
   /deleted-topics:
     get:
@@ -310,6 +360,26 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Traffic'}
+        default: {$ref: '#/components/responses/Problem'}
+  /topics/{topic}/writers:
+    parameters:
+    - {$ref: '#/components/parameters/topic'}
+    get:
+      operationId: listTopicWriters
+      tags: [Traffic]
+      summary: List who has recently written to a topic
+      description: |
+        A node counts 20 client ids of a topic separately, and forgets a writer after 5 idle minutes.
+        Further clients count as `others`, and so do all clients unless the user has Describe on the cluster.
+      parameters:
+      - {$ref: '#/components/parameters/skip'}
+      - {$ref: '#/components/parameters/limit'}
+      responses:
+        '200':
+          description: A page, highest rate first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/TopicWriterPage'}
         default: {$ref: '#/components/responses/Problem'}
   /cluster/configs:
     get:
@@ -793,12 +863,40 @@ paths:
       parameters:
       - {$ref: '#/components/parameters/skip'}
       - {$ref: '#/components/parameters/limit'}
+      - {$ref: '#/components/parameters/inbox'}
+      - name: filter
+        in: query
+        description: Only keys with this text in the inbox's name or the last error, in any case, or exactly in the key. The error and the key need Read on the topic.
+        schema: {type: string, maxLength: 1000}
       responses:
         '200':
           description: A page, by id.
           content:
             application/json:
               schema: {$ref: '#/components/schemas/InboxKeyPage'}
+        default: {$ref: '#/components/responses/Problem'}
+  /outboxes/{outbox}/inbox-keys/retry:
+    parameters:
+    - {$ref: '#/components/parameters/outbox'}
+    post:
+      operationId: retryInboxKeys
+      tags: [Outboxes]
+      summary: Retry all waiting and held keys
+      description: |
+        Needs Alter on the cluster, and retries up to 10,000 keys of the topics that the user may read.
+        Skips the keys that are already due, or that a worker is processing. After a failure, some keys may be due.
+      parameters:
+      - {$ref: '#/components/parameters/inbox'}
+      - name: filter
+        in: query
+        description: Only keys with this text in the inbox's name or the last error, in any case, or exactly in the key. The error and the key need Read on the topic.
+        schema: {type: string, maxLength: 1000}
+      responses:
+        '200':
+          description: The keys are due, with all their attempts.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RetriedKeys'}
         default: {$ref: '#/components/responses/Problem'}
   /outboxes/{outbox}/inbox-keys/{record}/retry:
     parameters:
@@ -1307,6 +1405,11 @@ components:
       in: query
       description: A comma-separated list of `key`, `value` and `headers`. Default is all.
       schema: {type: string, maxLength: 1000}
+    inbox:
+      name: inbox
+      in: query
+      description: Only the keys of this inbox.
+      schema: {type: string, maxLength: 1000}
     isolation:
       name: isolation
       in: query
@@ -1451,7 +1554,7 @@ components:
           enum: [critical, warning]
         kind:
           type: string
-          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, conflicting-settings, disk-full, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, dead-letters-failing, database-login-failing, certificate-expiring, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, partition-downloading, dropping-records, data-loss, hidden-problems]
+          enum: [node-down, node-unreachable, lease-lost, roll-call, commits-failing, requests-failing, task-failing, conflicting-settings, disk-full, disk-filling, slow-disk, node-demoted, node-restarting, super-users-only, offline-partitions, offline-replicas, under-min-isr, under-replicated-partitions, long-transaction, too-many-producers, compaction-failing, damaged-replica, unrepairable-records, scrub-overdue, deletion-delayed, consumer-stalled, consumer-near-retention, consumer-overtaken, consumer-beyond-end, unknown-retention-consumer, dead-letters-failing, database-login-failing, certificate-expiring, certificate-expired, connection-limit, sql-rights, outbox-failing, outbox-delayed, outbox-parked, sink-problem, sink-parked, inbox-full, inbox-stalled, inbox-keys-held, inbox-keys-waiting, link-problems, link-delayed, backup-problem, bucket-failing, topic-restore-failing, topic-awaits-restore, partition-downloading, dropping-records, data-loss, hidden-problems]
         message: {type: string}
         remedy: {description: What to do., type: string}
         node:
@@ -2347,9 +2450,30 @@ components:
         complete: {type: boolean}
         until:
           type: [string, 'null']
+    ReplicationFactor:
+      type: object
+      required: [count]
+      properties:
+        count: {type: integer, minimum: 1, maximum: 32767}
+    ReplicationProgress:
+      type: object
+      required: [partitionsLeft, bytesLeft, nodesDown]
+      properties:
+        partitionsLeft: {description: 0 once the change is complete., type: integer}
+        bytesLeft: {type: integer}
+        nodesDown:
+          description: The nodes that the change waits for.
+          type: array
+          items: {type: integer}
     ResourceType:
       type: string
       enum: [topic, group, cluster, transactional-id, delegation-token, user]
+    RetriedKeys:
+      type: object
+      required: [retried, remaining]
+      properties:
+        retried: {type: integer}
+        remaining: {description: The number of keys above the limit. Repeat the request to retry them., type: integer}
     ScheduledRecord:
       type: object
       required: [id, dueMs, topic, partition, role]
@@ -2441,6 +2565,52 @@ components:
         sizeBytes:
           description: The size of one copy. Needs Describe on the cluster.
           type: [integer, 'null']
+    TopicConsumer:
+      type: object
+      required: [name, kind, database, running, lag, unreadRecords, lagMs, recordsPerSecond, progressAtMs, retentionWaits, expiresAtMs, lostRecords, partitionsBeyondEnd, deadLetterTopic]
+      properties:
+        name: {description: 'The name of the group, the inbox or the table, or the target topic of an intake.', type: string}
+        kind:
+          type: string
+          enum: [group, queue, position, inbox, table, intake]
+        database:
+          description: The outbox whose database has the progress. Null for a group or a queue.
+          type: [string, 'null']
+        running: {description: 'Whether it has members, or has recently moved an offset without any.', type: boolean}
+        lag:
+          description: The records that it has not processed. Null if a leader does not respond.
+          type: [integer, 'null']
+        unreadRecords:
+          description: The lag without the records that are already in an inbox. A purge removes these.
+          type: [integer, 'null']
+        lagMs:
+          description: The age of the oldest record in the lag, or 0 without lag. Null if it is unknown.
+          type: [integer, 'null']
+        recordsPerSecond: {description: Its progress between the last two surveys., type: number}
+        progressAtMs:
+          description: When an offset last moved. Null if that is unknown.
+          type: [integer, 'null']
+        retentionWaits: {description: Whether the topic's `retention.consumers` names it., type: boolean}
+        expiresAtMs:
+          description: When retention by time may delete its first unread record, or null.
+          type: [integer, 'null']
+        lostRecords: {description: The deleted offsets that it has neither committed nor skipped., type: integer}
+        partitionsBeyondEnd: {description: The number of partitions in which its offset is beyond the end offset., type: integer}
+        deadLetterTopic:
+          description: Null unless a queue or an inbox has one that the user may describe.
+          type: [string, 'null']
+    TopicConsumerPage:
+      type: object
+      required: [items, total, hidden, warning]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/TopicConsumer'}
+        total: {description: The size of the whole list., type: integer}
+        hidden: {description: 'The number of consumers whose group the user may not describe, whatever the filter.', type: integer}
+        warning:
+          description: Says why the list may be incomplete or outdated.
+          type: [string, 'null']
     TopicPage:
       type: object
       required: [items, total]
@@ -2476,6 +2646,29 @@ components:
           type: array
           items: {$ref: '#/components/schemas/TopicRestore'}
         total: {type: integer}
+    TopicWriter:
+      type: object
+      required: [kind, clientId, recordsPerSecond]
+      properties:
+        kind:
+          type: string
+          enum: [client, outbox, link, dead-letters, others]
+        clientId:
+          description: Null unless the writer is a client.
+          type: [string, 'null']
+        recordsPerSecond: {description: The average of the last minute., type: number}
+    TopicWriterPage:
+      type: object
+      required: [items, total, unreachableNodes]
+      properties:
+        items:
+          type: array
+          items: {$ref: '#/components/schemas/TopicWriter'}
+        total: {type: integer}
+        unreachableNodes:
+          description: Nodes whose items are missing.
+          type: array
+          items: {type: integer}
     Traffic:
       description: The sum over the nodes that responded. A node keeps 15 minutes, in memory.
       type: object

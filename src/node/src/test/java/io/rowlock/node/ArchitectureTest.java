@@ -134,6 +134,7 @@ class ArchitectureTest {
                     "io.rowlock.broker.balancer..",
                     "io.rowlock.broker.demotion..",
                     "io.rowlock.broker.doctor..",
+                    "io.rowlock.broker.lag..",
                     "io.rowlock.broker.erasure..")
             .layer("coordination")
             .definedBy(
@@ -150,7 +151,7 @@ class ArchitectureTest {
             .layer("partition")
             .definedBy("io.rowlock.broker.partition..")
             .layer("cluster")
-            .definedBy("io.rowlock.broker.cluster..", "io.rowlock.broker.alert..")
+            .definedBy("io.rowlock.broker.cluster..", "io.rowlock.broker.alert..", "io.rowlock.broker.consumer..")
             .layer("assembly")
             .definedBy("io.rowlock.broker", "io.rowlock.broker.assembly")
             .whereLayer("assembly")

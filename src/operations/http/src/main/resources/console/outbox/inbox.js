@@ -1,12 +1,12 @@
 // The waiting and held keys of the inboxes in an outbox's database.
 
-import { count, timestamp } from '../core/format.js'
+import { count, plural, timestamp } from '../core/format.js'
 import { api, send } from '../core/http.js'
-import { path } from '../core/location.js'
-import { html } from '../core/render.js'
+import { changeQuery, currentQuery, path } from '../core/location.js'
+import { html, nothing } from '../core/render.js'
 import { confirmAction } from '../ui/dialog.js'
-import { pagedList, paging } from '../ui/list.js'
-import { badge, rowButton } from '../ui/page.js'
+import { filteredPaging, filterField, pagedList } from '../ui/list.js'
+import { badge, button, rowButton } from '../ui/page.js'
 import { content } from './content.js'
 
 /**
@@ -15,11 +15,18 @@ import { content } from './content.js'
  */
 export function inboxTab(scope, name) {
   /** @type {import('../ui/list.js').PageResource<Api<'InboxKey'>>} */
-  const keys = scope.resource(() => api(path`/outboxes/${name}/inbox-keys`, paging()))
+  const keys = scope.resource(() => api(path`/outboxes/${name}/inbox-keys`, { ...filteredPaging(), inbox: currentQuery().inbox }))
 
   return () => pagedList(keys, {
     label: 'Inbox keys',
     key: first => first.id,
+    toolbar: [
+      filterField('Filter by inbox, key or error'),
+      onlyInbox(currentQuery().inbox),
+      html`<span class="grow"></span>`,
+      button('Retry all', () => retryAll(name), { unavailable: !keys.value?.total }),
+    ],
+    scopedBy: 'inbox',
     empty: ['No waiting or held keys', 'A key of an inbox appears here after a worker has failed on its first record.'],
     columns: [
       ['Inbox', first => first.inbox, 'name'],
@@ -28,12 +35,35 @@ export function inboxTab(scope, name) {
       ['Records', first => count(first.records), 'number'],
       ['Attempts', first => count(first.attempts), 'number'],
       ['Next attempt', first => first.dueMs === null ? badge('Held', 'bad') : timestamp(first.dueMs), 'nowrap'],
-      ['Last error', first => first.lastError ?? content(undefined), 'name'],
       ['Actions', first => [
         rowButton('Retry', `record ${first.id}`, () => retryRecord(name, first)),
         rowButton('Discard', `record ${first.id}`, () => discardRecord(name, first)),
       ], 'actions lead'],
     ],
+    detail: first => html`<pre><span class="muted">Last error:</span> ${first.lastError ?? content(undefined)}</pre>`,
+  })
+}
+
+/** @param {string | undefined} inbox */
+const onlyInbox = inbox =>
+  inbox ? html`<span>Only the inbox <strong>${inbox}</strong></span>${button('Show all inboxes', () => changeQuery({ inbox: null, page: null }), { kind: 'small quiet' })}` : nothing
+
+/** @param {string} outbox */
+function retryAll(outbox) {
+  const { inbox, filter } = currentQuery()
+  confirmAction({
+    title: 'Retry all keys?',
+    consequence: html`
+      <p>
+        The waiting and held keys of ${inbox ? `the inbox ${inbox}` : 'all inboxes in this database'}${filter ? html` that match <code>${filter}</code>` : nothing}
+        are due at once, and have all their attempts again. This covers all pages, and only the topics that you may read.
+      </p>`,
+    label: 'Retry all',
+    async run() {
+      /** @type {Api<'RetriedKeys'>} */
+      const { retried, remaining } = await send('POST', api(path`/outboxes/${outbox}/inbox-keys/retry`, { inbox, filter }))
+      return `Retried ${plural(retried, 'key')}.${remaining ? ` Choose Retry all again for ${count(remaining)} more.` : ''}`
+    },
   })
 }
 

@@ -58,11 +58,22 @@ export function overviewPage(scope) {
   }
 }
 
+/**
+ * Gives each key that an inbox's problem quotes its own paragraph.
+ * @param {Api<'Attention'>['kind']} kind
+ * @param {string} message
+ */
+const paragraphs = (kind, message) => (kind.startsWith('inbox-keys-') ? message.split(/(?<=First records:|;) (?=key "|no key )/) : [message])
+
 /** @param {Api<'Attention'>[]} items */
 function attention(items) {
   const line = (/** @type {Api<'Attention'>} */ { severity, kind, message, remedy, id }) => {
     const [label, link] = DETAILS[kind] ?? []
-    return notice(severity === 'critical' ? 'bad' : 'warning', html`${message} ${remedy} ${id ? html`<code>${id}</code>` : nothing} ${link ? html`<a href=${link}>${label}</a>` : nothing}`)
+    return notice(severity === 'critical' ? 'bad' : 'warning', html`
+      ${paragraphs(kind, message).map(text => html`<p>${text}</p>`)}
+      <p class="remedy">
+        <strong>What to do:</strong> ${remedy} ${id ? html`<code>${id}</code>` : nothing} ${link ? html`<a href=${link}>${label}</a>` : nothing}
+      </p>`)
   }
   return html`
     <section class="attention" aria-label="Needs attention">

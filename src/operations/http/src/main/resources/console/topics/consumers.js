@@ -1,22 +1,80 @@
-// The groups that consume a topic.
+// The flow through a topic, and its consumers of all kinds.
 
+import { count, duration, plural, words } from '../core/format.js'
 import { api } from '../core/http.js'
-import { GROUP_COLUMNS } from '../groups/list.js'
-import { pagedList, paging } from '../ui/list.js'
+import { path } from '../core/location.js'
+import { html, nothing } from '../core/render.js'
+import { timeLag } from '../groups/list.js'
+import { filteredPaging, filterField, pagedList } from '../ui/list.js'
+import { badge, notice } from '../ui/page.js'
 import { sorting } from '../ui/table.js'
+import { consumerKey, consumerLink, problems, rate } from './consumer.js'
+import { CONSUMERS_POLL_MS, topicFlow } from './flow.js'
+import { topicLink } from './links.js'
+
+/** @type {import('../ui/table.js').Column<Api<'TopicConsumer'>>[]} */
+const COLUMNS = [
+  ['Consumer', each => html`${consumerLink(each)}${each.deadLetterTopic
+    ? html`<br><small class="muted">Dead letters go to ${topicLink(each.deadLetterTopic)}</small>`
+    : nothing}`, 'name', 'name'],
+  ['Kind', each => html`${words(each.kind)}${each.database ? html` <span class="muted">in ${each.database}</span>` : nothing}`, '', 'kind'],
+  ['State', each => html`${each.running ? badge('Running', 'good') : badge('Stopped')}${problems(each)}`],
+  ['Lag', each => count(each.lag), 'number lead', 'lag'],
+  ['Time lag', timeLag, 'number', 'lagMs'],
+  ['Records/s', each => rate(each.recordsPerSecond), 'number', 'recordsPerSecond'],
+  ['Last progress', each => (each.progressAtMs === null ? '–' : `${roughly(Date.now() - each.progressAtMs)} ago`), 'nowrap minor'],
+  ['Retention', retention],
+]
+
+/**
+ * The browser's clock differs from the node's, so a short time may be negative.
+ * @param {number} millis
+ */
+const roughly = millis => duration(Math.max(1, Math.round(millis / 1000)) * 1000)
+
+/** @param {Api<'TopicConsumer'>} consumer */
+function retention({ retentionWaits, expiresAtMs }) {
+  if (expiresAtMs === null) return retentionWaits ? 'Waits' : '–'
+  const left = expiresAtMs - Date.now()
+  if (left <= 0) return badge('Can overtake it now', 'warning')
+  return `${retentionWaits ? 'Waits up to' : 'Overtakes it in'} ${roughly(left)}`
+}
+
+/**
+ * @param {Api<'TopicConsumerPage'> | undefined} page
+ * @param {string} topic
+ * @returns {[string, unknown]}
+ */
+function noConsumers(page, topic) {
+  if (page?.warning) return ['The consumers are unknown', html`The <a href="#/groups">list of groups</a> may still show who reads ${topic}.`]
+  return page?.hidden
+    ? ['No consumers that you may see', 'You need Describe on the group of a consumer.']
+    : ['No consumers', 'No group, queue, inbox, table or intake reads this topic.']
+}
 
 /**
  * @param {import('../core/scope.js').Scope} scope
  * @param {string} topic
  */
 export function consumersTab(scope, topic) {
-  /** @type {import('../ui/list.js').PageResource<Api<'Group'>>} */
-  const groups = scope.resource(() => api('/groups', { ...paging(), ...sorting(), topic, timeLag: true }))
+  const flow = topicFlow(scope, topic)
+  /** @type {import('../core/resource.js').Resource<Api<'TopicConsumerPage'>>} */
+  const consumers = scope.resource(() => api(path`/topics/${topic}/consumers`, { ...filteredPaging(), ...sorting() }), { pollMs: CONSUMERS_POLL_MS })
 
-  return () => pagedList(groups, {
-    label: 'Consumers',
-    key: group => group.id,
-    empty: ['No consumers', 'No group that you may see has an offset or a member in this topic.'],
-    columns: GROUP_COLUMNS.filter(([heading]) => heading !== 'Topics'),
-  })
+  return () => {
+    const { value } = consumers
+    return html`
+      ${value?.warning ? notice('warning', value.warning) : nothing}
+      ${flow()}
+      ${pagedList(consumers, {
+        label: 'Consumers',
+        key: consumerKey,
+        toolbar: [
+          filterField('Filter consumers'),
+          value?.hidden ? html`<small class="muted">The list omits ${plural(value.hidden, 'consumer')} that you may not see.</small>` : nothing,
+        ],
+        empty: noConsumers(value, topic),
+        columns: COLUMNS,
+      })}`
+  }
 }

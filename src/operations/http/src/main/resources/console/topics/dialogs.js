@@ -8,6 +8,7 @@ import { withoutUnit } from '../core/units.js'
 import { confirmAction, openDialog } from '../ui/dialog.js'
 import { input, optionalNumber, pairs, select, textArea } from '../ui/fields.js'
 import { notice } from '../ui/page.js'
+import { unreadRecords } from './unread.js'
 
 const DEFAULT = 'Cluster default'
 const DAY_MS = 86_400_000
@@ -71,7 +72,8 @@ export function addPartitions({ name, partitions }) {
 export function purgeTopic(name) {
   confirmAction({
     title: `Purge topic ${name}?`,
-    consequence: html`<p>This deletes all records of the topic, also those that no group has read. Its settings and offsets stay. Only an earlier backup can restore the records.</p>`,
+    consequence: html`<p>This deletes all records of the topic. Its settings and offsets stay. Only an earlier backup can restore the records.</p>`,
+    details: scope => unreadRecords(scope, name),
     label: 'Purge records',
     name,
     async run() {
@@ -86,6 +88,7 @@ export function deleteTopic(name) {
   confirmAction({
     title: `Delete topic ${name}?`,
     consequence: html`<p>This deletes all records of the topic, and its committed offsets. Without a bucket, you cannot undo it.</p>`,
+    details: scope => unreadRecords(scope, name),
     label: 'Delete topic',
     name,
     async run() {

@@ -13,6 +13,7 @@ import { settingsTab } from '../ui/settings.js'
 import { errorState } from '../ui/states.js'
 import { consumersTab } from './consumers.js'
 import { addPartitions, deleteTopic, purgeTopic } from './dialogs.js'
+import { changeFactor } from './factor.js'
 import { topicStatus } from './list.js'
 import { partitionsTab } from './partitions.js'
 
@@ -52,6 +53,7 @@ export function topicPage(scope, name) {
         actions: value && (schemas.value || schemas.error) ? [
           addButton('Produce record', () => produceRecord(value, schemas.value)),
           button('Add partitions', () => addPartitions(value)),
+          button('Change replicas', () => changeFactor(value)),
           button('Purge records', () => purgeTopic(name), { kind: 'danger' }),
           button('Delete topic', () => deleteTopic(name), { kind: 'danger' }),
         ] : nothing,

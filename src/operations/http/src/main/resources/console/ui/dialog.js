@@ -117,21 +117,25 @@ function submitOnControlEnter(event) {
  * @param {object} question
  * @param {string} question.title
  * @param {unknown} question.consequence
+ * @param {(scope: Scope) => import('../core/render.js').View} [question.details] loads more about the consequence
  * @param {string} question.label
  * @param {string} [question.name] the name that the user must type
  * @param {Action['run']} question.run
  */
-export function confirmAction({ title, consequence, label, name, run }) {
-  openDialog({
-    title,
-    body: () => html`${consequence}${name ? input('Type the name to confirm', 'confirmation', { required: true }) : nothing}`,
-    action: {
-      label,
-      danger: true,
-      run(fields, scope) {
-        if (name && fields.confirmation !== name) throw new Error(`The name does not match. Type ${name} to confirm.`)
-        return run(fields, scope)
+export function confirmAction({ title, consequence, details, label, name, run }) {
+  openDialog(scope => {
+    const detailsView = details?.(scope)
+    return {
+      title,
+      body: () => html`${consequence}${detailsView?.()}${name ? input('Type the name to confirm', 'confirmation', { required: true }) : nothing}`,
+      action: {
+        label,
+        danger: true,
+        run(fields) {
+          if (name && fields.confirmation !== name) throw new Error(`The name does not match. Type ${name} to confirm.`)
+          return run(fields, scope)
+        },
       },
-    },
+    }
   })
 }

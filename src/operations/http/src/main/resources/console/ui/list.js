@@ -70,27 +70,30 @@ export function filterChoice(label, parameter, labels) {
  * @param {string} list.label
  * @param {(row: T) => unknown} list.key
  * @param {import('./table.js').Column<T>[]} list.columns
+ * @param {(row: T) => unknown} [list.detail]
  * @param {[string, unknown]} list.empty the title and the advice for a list without items
  * @param {unknown} [list.toolbar]
+ * @param {string} [list.scopedBy] a parameter that selects the list, and does not count as a filter
  */
-export const pagedList = (resource, { label, key, columns, empty, toolbar }) => html`
+export const pagedList = (resource, { label, key, columns, detail, empty, toolbar, scopedBy }) => html`
   <section class="card" aria-label=${label}>
     ${toolbar ? html`<div class="toolbar">${toolbar}</div>` : nothing}
     ${loaded(resource, ({ items, total, unreachableNodes = [] }) => html`
       ${unreachableNodes.length
         ? notice('warning', `This list may be incomplete, because these nodes do not respond: ${unreachableNodes.join(', ')}.`)
         : nothing}
-      ${items.length ? table({ label, rows: items, key, columns }) : noRows(total, empty)}
+      ${items.length ? table({ label, rows: items, key, columns, detail }) : noRows(total, empty, scopedBy)}
       ${total ? pager(total) : nothing}`)}
   </section>`
 
 /**
  * @param {number} total
  * @param {[string, unknown]} empty
+ * @param {string} [scopedBy]
  */
-function noRows(total, empty) {
+function noRows(total, empty, scopedBy) {
   if (total) return emptyState('This page is empty', 'The list ends on an earlier page.')
-  return Object.keys(currentQuery()).some(name => !(name in sorting())) ? emptyState('No matches', 'Change or clear the filter.') : emptyState(...empty)
+  return Object.keys(currentQuery()).some(name => name !== scopedBy && !(name in sorting())) ? emptyState('No matches', 'Change or clear the filter.') : emptyState(...empty)
 }
 
 /** @param {number} total */

@@ -40,15 +40,18 @@ function heading([label, , kind = '', field]) {
  * @param {T[]} table.rows
  * @param {(row: T) => unknown} table.key identifies a row, so that it keeps the focus when rows move
  * @param {Column<T>[]} table.columns
+ * @param {(row: T) => unknown} [table.detail] a long text, which gets the whole width below its row
  */
-export const table = ({ label, rows, key, columns }) => html`
+export const table = ({ label, rows, key, columns, detail }) => html`
   <div class="table">
     <table aria-label=${label}>
       <thead>
         <tr>${columns.map(heading)}</tr>
       </thead>
       <tbody>
-        ${repeat(rows, key, row => html`<tr>${columns.map(([name, cell, kind]) => html`<td class=${kind ?? nothing} data-label=${name}>${cell(row)}</td>`)}</tr>`)}
+        ${repeat(rows, key, row => html`
+          <tr>${columns.map(([name, cell, kind]) => html`<td class=${kind ?? nothing} data-label=${name}>${cell(row)}</td>`)}</tr>
+          ${detail ? html`<tr class="detail"><td colspan=${columns.length}>${detail(row)}</td></tr>` : nothing}`)}
       </tbody>
     </table>
   </div>`

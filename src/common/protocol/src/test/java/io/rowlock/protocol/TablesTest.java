@@ -58,7 +58,8 @@ class TablesTest {
                         ApiKey.DROP_DAMAGED,
                         ApiKey.PREVIEW_CONFIGS,
                         ApiKey.RESTORE_TOPIC,
-                        ApiKey.LIST_DELETED_TOPICS);
+                        ApiKey.LIST_DELETED_TOPICS,
+                        ApiKey.DESCRIBE_CONSUMERS);
     }
 
     @Test

@@ -73,13 +73,17 @@ final class Connections {
         try {
             return CompletableFuture.completedFuture(use(work));
         } catch (SQLException e) {
-            String advice = NOT_INSTALLED.contains(String.valueOf(e.getSQLState()))
+            String advice = retain
+                            && NOT_INSTALLED.contains(String.valueOf(e.getSQLState()))
                             && String.valueOf(e.getMessage())
                                     .lines()
                                     .limit(1)
                                     .anyMatch(line -> line.contains("rowlock"))
                     ? ". Install Rowlock's functions in this database with the command install-sql"
                     : "";
+            if (String.valueOf(e.getMessage()).contains("outbox_parked_pkey")) {
+                advice = ". The sequence of row ids is behind, as in a copied database: run the command install-sql";
+            }
             // The details of a server error can quote records.
             String firstLine =
                     String.valueOf(e.getMessage()).lines().findFirst().orElse("");

@@ -13,35 +13,32 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The idempotent script that installs Rowlock's functions in an application's database. It consists of versioned parts. A released
- * part is never edited, because it has also run as a migration: add a part instead.
+ * The idempotent script that installs Rowlock's functions in an application's database. The files in {@code functions} have the one current
+ * definition of each function, and are edited in place. A released file in {@code tables} is never edited: add one instead.
  */
 public final class InstallScript {
-    private static final List<String> PARTS = List.of(
-            "schema",
-            "outbox-1",
-            "position-rules-1",
-            "position-1",
-            "outbox-2",
-            "position-rules-2",
-            "outbox-3",
-            "outbox-4",
-            "position-2",
-            "schedule-1",
-            "sink-1",
-            "table-1",
-            "position-3",
-            "columns-1",
-            "outbox-5",
-            "schedule-2",
-            "sink-2",
-            "table-2",
-            "table-3",
-            "inbox-1",
-            "inbox-2",
-            "position-4",
-            "position-5",
-            "table-4");
+    /** Grows with each change of the script, so that an earlier release never replaces later functions. */
+    public static final int REVISION = 1;
+
+    private static final String PREREQUISITES = "functions/prerequisites";
+    private static final List<String> TABLES = List.of("tables/tables-1", "tables/tables-2", "tables/tables-3");
+
+    /** The cluster's database has these too. */
+    private static final List<String> SHARED_FUNCTIONS = List.of(
+            "rights",
+            "outbox",
+            "outbox-relay",
+            "position-rules",
+            "schedule",
+            "schedule-relay",
+            "sink",
+            "table-checks",
+            "table",
+            "table-writes",
+            "inbox",
+            "inbox-workers",
+            "inbox-filling",
+            "superseded");
 
     /** Replacing a view waits for each open transaction that has used it, such as that of pg_dump. A later part that changes one does so once. */
     private static final Pattern VIEW = Pattern.compile("(?ms)^CREATE OR REPLACE VIEW (\\S+) AS(.*?;)$");
@@ -56,15 +53,34 @@ public final class InstallScript {
 
     /** The whole script. It has no transaction control and no commands of psql, so a migration tool can run it. */
     public static String text() {
-        return PARTS.stream()
+        String tables = TABLES.stream()
                 .map(name -> VIEW.matcher(part(name)).replaceAll(VIEW_IF_MISSING))
                 .collect(Collectors.joining("\n"));
+        return String.join(
+                "\n",
+                part("schema"),
+                part(PREREQUISITES),
+                tables,
+                sharedFunctions(),
+                part("functions/position"),
+                part("functions/copy"),
+                part("grants"));
     }
 
-    /** One part, such as {@code outbox-1}. */
+    /** The functions and their rights for the cluster's database, whose tables come from migrations. */
+    public static String forCluster() {
+        return String.join("\n", part(PREREQUISITES), sharedFunctions(), part("functions/cluster"), part("grants"));
+    }
+
+    private static String sharedFunctions() {
+        return SHARED_FUNCTIONS.stream().map(name -> part("functions/" + name)).collect(Collectors.joining("\n"));
+    }
+
+    /** One file, such as {@code tables/tables-3}. */
     public static String part(String name) {
         try (InputStream in = InstallScript.class.getResourceAsStream(name + ".sql")) {
-            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+            return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("{revision}", Integer.toString(REVISION));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

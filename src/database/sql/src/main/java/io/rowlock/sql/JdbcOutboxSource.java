@@ -1,6 +1,8 @@
 package io.rowlock.sql;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.LogPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
@@ -8,6 +10,7 @@ import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.broker.outbox.source.TopicConsumers;
 import io.rowlock.broker.security.Principal;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -16,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -266,10 +270,11 @@ public final class JdbcOutboxSource implements OutboxSource {
             Object[] parameters = hasCursor
                     ? new Object[] {COUNT_MAX, withMainQueue(lanes), live.firstIds(lanes), live.cursor, COUNT_MAX}
                     : new Object[] {COUNT_MAX, COUNT_MAX};
-            SqlFunction<ResultSet, Backlog> mapper =
-                    row -> new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3));
-            return query(connection, hasCursor ? BACKLOG_FROM : BACKLOG, mapper, parameters)
-                    .get(0);
+            SqlFunction<ResultSet, Backlog> mapper = row ->
+                    new Backlog(row.getLong(1), Duration.ofMillis(row.getLong(2)), row.getLong(3), row.getString(4));
+            String sql = "SELECT *, " + ExposedFunctions.NAMES + " FROM (" + (hasCursor ? BACKLOG_FROM : BACKLOG)
+                    + ") AS backlog";
+            return query(connection, sql, mapper, parameters).get(0);
         });
     }
 
@@ -309,6 +314,17 @@ public final class JdbcOutboxSource implements OutboxSource {
                         offsets.values().stream().mapToLong(Long::longValue).toArray(),
                         all.stream().mapToLong(ConsumerPosition::version).toArray()))
                 .thenAccept(rows -> {});
+    }
+
+    @Override
+    public CompletionStage<TopicConsumers> consumersOf(Set<String> topics) {
+        return connections.call(connection -> new ConsumerSearch(connections, connection).find(topics, isAttached));
+    }
+
+    @Override
+    public CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics) {
+        return connections.call(
+                connection -> new ProgressQuery(connections, connection, name).read(topics, isAttached));
     }
 
     @Override

@@ -79,7 +79,7 @@ public record SourceSettings(
             properties.put("password", password);
         }
         // DriverManager would not find the driver from every class loader.
-        return Objects.requireNonNull(new Driver().connect(url, properties));
+        return JdbcHosts.connect(url, each -> Objects.requireNonNull(new Driver().connect(each, properties)));
     }
 
     @Override

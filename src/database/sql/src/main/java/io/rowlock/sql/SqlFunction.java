@@ -4,6 +4,6 @@ import java.sql.SQLException;
 
 /** A function that may throw {@link SQLException}. */
 @FunctionalInterface
-interface SqlFunction<A, R> {
+public interface SqlFunction<A, R> {
     R apply(A argument) throws SQLException;
 }

@@ -14,6 +14,11 @@ BEGIN
         -- The schema's owner can replace what the functions call, and would then run code with the installer's rights.
         RAISE EXCEPTION 'Schema rowlock belongs to role "%", which lacks the rights of role "%"', schema_owner, current_user
             USING ERRCODE = 'insufficient_privilege', HINT = 'Run this script as the owner of the schema, for example after SET ROLE.';
+    ELSIF to_regproc('rowlock.sql_revision') IS NOT NULL THEN
+        IF rowlock.sql_revision() > {revision} THEN
+            RAISE EXCEPTION 'Database "%" has the functions of a later release of Rowlock', current_database()
+                USING ERRCODE = 'object_not_in_prerequisite_state', HINT = 'They also serve this release, so nothing needs to be installed.';
+        END IF;
     END IF;
 END
 $$;

@@ -15,8 +15,10 @@ import io.rowlock.broker.assembly.BrokerStores;
 import io.rowlock.broker.assembly.BrokerThreads;
 import io.rowlock.broker.assembly.ClusterAssembly;
 import io.rowlock.broker.assembly.ConnectionMetrics;
+import io.rowlock.broker.assembly.ConsumerAssembly;
 import io.rowlock.broker.assembly.CoordinatorAssembly;
 import io.rowlock.broker.assembly.DelegationTokenAssembly;
+import io.rowlock.broker.assembly.DeletionAssembly;
 import io.rowlock.broker.assembly.DemotionAssembly;
 import io.rowlock.broker.assembly.DoctorAssembly;
 import io.rowlock.broker.assembly.DynamicBrokerSettings;
@@ -45,6 +47,7 @@ import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.cluster.security.RestoreLock;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.doctor.FailingTasks;
 import io.rowlock.broker.gateway.BrokerGateway;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
@@ -66,6 +69,7 @@ import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.net.BoundedLog;
 import io.rowlock.net.MemoryBudget;
 import io.rowlock.net.peer.PeerNetwork;
+import io.rowlock.ports.async.OutageWatch;
 import io.rowlock.ports.async.Stages;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -73,6 +77,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,6 +100,7 @@ public final class Broker {
 
     private final BrokerContext context;
     private final MetadataCache metadata;
+    private final OutageWatch outages;
     private final DynamicBrokerSettings liveSettings;
     private final PartitionServices partitionServices;
     private final ConnectionMetrics metrics;
@@ -106,6 +112,8 @@ public final class Broker {
     private final LinkAssembly links;
     private final RepairAssembly repairs;
     private final BackupAssembly backup;
+    private final DeletionAssembly deletions;
+    private final ConsumerAssembly consumers;
     private final TopicRestoreAssembly restores;
     private final ErasureAssembly erasure;
     private final BalancerAssembly balancer;
@@ -151,7 +159,7 @@ public final class Broker {
      */
     Broker(
             BrokerConfig config,
-            BrokerPorts ports,
+            BrokerPorts hostPorts,
             BrokerThreads threads,
             LogDirectory directory,
             BrokerStores stores,
@@ -159,6 +167,8 @@ public final class Broker {
             BrokerLease lease,
             BoundedLog log,
             long fetchSessionBytesMax) {
+        this.outages = new OutageWatch(hostPorts.clock());
+        BrokerPorts ports = hostPorts.withClock(outages);
         this.metadata = metadata;
         this.metrics = new ConnectionMetrics(ports.clock());
         BrokerSettings settings = config.settings();
@@ -195,16 +205,18 @@ public final class Broker {
 
         NodeDescription description = new NodeDescription(
                 config.nodeId(), partitionServices.contents().path());
-        TopicAssembly topics = new TopicAssembly(context, TopicRestoreAssembly.deletion(context, backup));
+        this.deletions = new DeletionAssembly(context);
+        TopicAssembly topics = new TopicAssembly(context, TopicRestoreAssembly.deletion(context, backup, deletions));
         AutoTopicCreation autoCreation = topics.newAutoCreation();
         this.tokens = new DelegationTokenAssembly(context);
         this.security = new SecurityAssembly(context, tokens);
         this.coordinators = new CoordinatorAssembly(context);
         this.outbox = new OutboxAssembly(context, autoCreation);
+        this.consumers = new ConsumerAssembly(context);
         this.offsetsTopic = new OffsetsTopicAssembly(context, autoCreation);
         this.links = new LinkAssembly(context, coordinators, autoCreation);
         backup.servePeers(context);
-        this.restores = new TopicRestoreAssembly(context, backup, autoCreation);
+        this.restores = new TopicRestoreAssembly(context, backup, autoCreation, deletions);
         this.repairs = new RepairAssembly(context, directory);
         this.erasure = new ErasureAssembly(context, directory, backup);
         this.balancer = new BalancerAssembly(context);
@@ -221,7 +233,7 @@ public final class Broker {
                 threads.readers(),
                 this::read,
                 this::report,
-                new TrafficHistory(ports.clock(), sink -> partitions().readTraffic(sink)),
+                new TrafficHistory(ports.clock(), partitions().traffic()),
                 telemetry.clients());
         this.features = List.of(
                 new RecordAssembly(context, coordinators, fetchSessionBytesMax),
@@ -234,17 +246,19 @@ public final class Broker {
                 tokens,
                 telemetry,
                 outbox,
+                consumers,
                 offsetsTopic,
                 links,
                 repairs,
                 backup,
+                deletions,
                 restores,
                 erasure,
                 balancer,
                 demotions,
                 gateway,
                 replication,
-                new DoctorAssembly(context, stats));
+                new DoctorAssembly(context, stats, lease));
         this.listeners = new KafkaListeners(context, security, gateway, description, metrics, log);
     }
 
@@ -312,8 +326,10 @@ public final class Broker {
         partitionServices.start(metadata);
         repairs.start();
         backup.start(context);
+        deletions.start();
         restores.start();
         erasure.start();
+        consumers.start();
         offsetsTopic.start();
     }
 
@@ -427,7 +443,10 @@ public final class Broker {
 
     /** Creates a relay for an outbox, not started yet. See {@link OutboxRelay} for the threads. */
     public OutboxRelay outboxRelay(String name, OutboxSource source, Executor thread, Executor sinkThread) {
-        return outbox.newRelay(name, source, thread, sinkThread);
+        OutboxRelay relay = outbox.newRelay(name, source, thread, sinkThread);
+        deletions.addSource(name, relay);
+        consumers.addSource(name, relay);
+        return relay;
     }
 
     /** Whether this node's replica of the partition is offline. */
@@ -500,8 +519,12 @@ public final class Broker {
     }
 
     void report(AlertSink alerts) {
-        partitionServices.report(alerts);
-        features.forEach(feature -> feature.report(alerts));
+        FailingTasks tasks = new FailingTasks(alerts);
+        partitionServices.report(tasks);
+        metrics.report(tasks, liveSettings.get().maxConnections());
+        features.forEach(feature -> feature.report(tasks));
+        tasks.reportUnexplained(Stream.concat(Stream.of(metadata.outage()), outages.failing().stream()));
+        metrics.requests().report(alerts, context.stores().metadata().recentError());
     }
 
     /** Creates the API table for a listener, with its own fetch session quotas. */

@@ -37,6 +37,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -74,9 +75,25 @@ public final class RunningBroker {
      * @param membership already joined. The caller maintains it, and stops the broker if another process takes the node
      *     id
      * @param metadata contains the node's registration, or will once it is started
+     * @param outboxes by name. The broker knows them before the first client can delete a topic, and closes them
      */
     public record Dependencies(
-            Vertx vertx, LogDirectory directory, BrokerStores stores, Membership membership, MetadataCache metadata) {}
+            Vertx vertx,
+            LogDirectory directory,
+            BrokerStores stores,
+            Membership membership,
+            MetadataCache metadata,
+            Map<String, OutboxSource> outboxes) {
+
+        public Dependencies(
+                Vertx vertx,
+                LogDirectory directory,
+                BrokerStores stores,
+                Membership membership,
+                MetadataCache metadata) {
+            this(vertx, directory, stores, membership, metadata, Map.of());
+        }
+    }
 
     private final List<AutoCloseable> threads = new ArrayList<>();
     private final List<KafkaListener> listeners = new ArrayList<>();
@@ -112,6 +129,7 @@ public final class RunningBroker {
                 dependencies.metadata(),
                 BrokerLease.of(dependencies.membership()));
         this.relays = new RunningRelays(broker, RunningBroker::uncaught);
+        dependencies.outboxes().forEach(relays::attach);
         this.reachability = new PeerReachability(
                 config.nodeId(),
                 dependencies.metadata()::image,
@@ -236,6 +254,7 @@ public final class RunningBroker {
     private void serve(Host host) throws Exception {
         broker.stats().readFrom(this::readParts);
         CallingThread.run(steps -> broker.start(dependencies.membership(), host, steps));
+        relays.start();
     }
 
     /** Opens the listeners one after another, and blocks the starting thread meanwhile. */

@@ -28,6 +28,7 @@ final class RunningRelays {
     private final Broker broker;
     private final Consumer<Throwable> uncaught;
     private final Map<String, Running> byName = new TreeMap<>();
+    private volatile boolean started;
     private boolean stopped;
 
     RunningRelays(Broker broker, Consumer<Throwable> uncaught) {
@@ -51,7 +52,15 @@ final class RunningRelays {
                 task -> gate.run(() -> thread.execute(task)),
                 task -> gate.run(() -> sinkThread.execute(task)));
         byName.put(name, new Running(relay, source, gate, thread, sinkThread));
-        relay.start();
+        if (started) {
+            relay.start();
+        }
+    }
+
+    /** Starts the relays that are attached, and later ones at once. */
+    synchronized void start() {
+        started = true;
+        byName.values().forEach(running -> running.relay().start());
     }
 
     void read(MetricSink sink) {
@@ -70,6 +79,7 @@ final class RunningRelays {
         List<Running> relays = all();
         try {
             CompletableFuture.allOf(relays.stream()
+                            .filter(running -> started)
                             .map(running -> running.relay().stop().toCompletableFuture())
                             .toArray(CompletableFuture<?>[]::new))
                     .get(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);

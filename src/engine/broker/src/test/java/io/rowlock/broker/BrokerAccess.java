@@ -6,9 +6,12 @@ import io.rowlock.broker.outbox.leader.SinkReadService;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.protocol.message.SinkReadRequest;
 import io.rowlock.protocol.message.SinkReadResponse;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Gives simulations access to a broker's package-private state. */
@@ -48,7 +51,18 @@ public final class BrokerAccess {
 
     public static Map<AlertKind, String> alerts(Broker broker) {
         Map<AlertKind, String> alerts = new EnumMap<>(AlertKind.class);
-        broker.report((kind, topic, message) -> alerts.put(kind, message));
+        broker.report((kind, topic, message, details) -> alerts.put(
+                kind, message + details.stream().map(each -> " " + each.text()).collect(Collectors.joining())));
         return alerts;
+    }
+
+    public static List<String> alertTopics(Broker broker, AlertKind wanted) {
+        List<String> topics = new ArrayList<>();
+        broker.report((kind, topic, message, details) -> {
+            if (kind == wanted) {
+                topics.add(topic);
+            }
+        });
+        return topics;
     }
 }

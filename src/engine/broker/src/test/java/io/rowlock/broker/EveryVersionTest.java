@@ -46,6 +46,8 @@ import io.rowlock.protocol.message.DescribeConfigsRequest;
 import io.rowlock.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.rowlock.protocol.message.DescribeConfigsResponse;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.rowlock.protocol.message.DescribeConsumersRequest;
+import io.rowlock.protocol.message.DescribeConsumersResponse;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLinksResponse;
 import io.rowlock.protocol.message.DescribeProblemsRequest;
@@ -156,6 +158,7 @@ class EveryVersionTest {
             ApiKey.RESTORE_TOPIC,
             ApiKey.LIST_DELETED_TOPICS,
             ApiKey.DESCRIBE_PROBLEMS,
+            ApiKey.DESCRIBE_CONSUMERS,
             ApiKey.ACKNOWLEDGE_LOSSES,
             ApiKey.SCRUB,
             ApiKey.PREVIEW_CONFIGS,
@@ -283,6 +286,7 @@ class EveryVersionTest {
             case ROTATE_CLUSTER_SECRET -> readsTheSecretsState(version);
             case OFFSET_DELETE -> offsets().deletesOffsets(version);
             case RESTORE_TOPIC, LIST_DELETED_TOPICS -> restoresNothingWithoutABucket(version);
+            case DESCRIBE_CONSUMERS -> describesNoConsumersOfAnUnknownTopic(version);
             case DESCRIBE_PROBLEMS -> describesProblems(version);
             case PREVIEW_CONFIGS -> previewsOnlyTopicsAndNodes(version);
             case SCRUB -> scrubs(version);
@@ -307,6 +311,12 @@ class EveryVersionTest {
     private void previewsOnlyTopicsAndNodes(int version) throws IOException {
         PreviewConfigsResponse response = ask(ApiKey.PREVIEW_CONFIGS, version, new PreviewConfigsRequest());
         assertThat(response.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
+    }
+
+    private void describesNoConsumersOfAnUnknownTopic(int version) throws IOException {
+        DescribeConsumersResponse found =
+                ask(ApiKey.DESCRIBE_CONSUMERS, version, new DescribeConsumersRequest().setTopic("never-created"));
+        assertThat(found.errorCode()).isEqualTo(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
     }
 
     private void describesProblems(int version) throws IOException {

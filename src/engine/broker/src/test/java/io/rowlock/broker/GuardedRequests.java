@@ -52,6 +52,7 @@ import io.rowlock.protocol.message.DescribeBalancerRequest;
 import io.rowlock.protocol.message.DescribeClientQuotasRequest;
 import io.rowlock.protocol.message.DescribeConfigsRequest;
 import io.rowlock.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.rowlock.protocol.message.DescribeConsumersRequest;
 import io.rowlock.protocol.message.DescribeGroupsRequest;
 import io.rowlock.protocol.message.DescribeLinksRequest;
 import io.rowlock.protocol.message.DescribeLogDirsRequest;
@@ -361,6 +362,7 @@ record GuardedRequests(String topic, UUID topicId, String group) {
                                 .setOperation(LinkOperation.SEAL.code())
                                 .setTopics(List.of(topic)),
                         onCluster(ALTER));
+            case DESCRIBE_CONSUMERS -> needs(new DescribeConsumersRequest().setTopic(topic), onTopic(DESCRIBE));
             case DESCRIBE_PROBLEMS -> needs(new DescribeProblemsRequest(), onCluster(DESCRIBE));
             case RESTORE_TOPIC -> needs(new RestoreTopicRequest(), onCluster(ALTER));
             case LIST_DELETED_TOPICS -> needs(new ListDeletedTopicsRequest(), onCluster(DESCRIBE));

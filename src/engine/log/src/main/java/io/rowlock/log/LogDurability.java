@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes a log's writes durable, by syncs or through the journal. Confined to the partition's owner thread, while the syncs
  * themselves run concurrently with appends.
+ *
+ * <p>If a full disk rejects the leader epochs, records still become durable. Only the recovery point waits, because a
+ * start reads the epochs beyond it from the batches.
  */
 public final class LogDurability {
 

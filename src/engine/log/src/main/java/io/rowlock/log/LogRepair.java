@@ -10,7 +10,12 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What the scrub and the repair need from a log. Thread-safe. Its methods block on the disk. */
+/**
+ * What the scrub and the repair need from a log. Thread-safe. Its methods block on the disk.
+ *
+ * <p>Without a producer snapshot, a repair verifies the earlier segments that it replays. A changed producer id would
+ * otherwise enter the new transaction index.
+ */
 public record LogRepair(LogEnvironment environment, Path directory, LogDamage damage, ProducerStateStore snapshots) {
     /** A replay needs only the producers with an open transaction, which are never evicted. */
     private static final ProducerStateConfig FEW_PRODUCERS = new ProducerStateConfig(Long.MAX_VALUE, 1_000);

@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An {@link IOException} from a write or a sync fails the log. Published records stay readable. All other operations
  * throw {@link LogFailedException} until the log is reopened or, after a full disk, until
  * {@link #rollBackFailedWrite()}.
+ *
+ * <p>That rollback truncates the log to its last published batch, syncs it, and rebuilds the producer state. Without
+ * the sync, a crash could bring back the bytes of the failed write after newer ones.
  */
 public final class PartitionLog {
 

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks which part of a log is durable, and what the next sync must cover. A write becomes durable through a sync of the
  * log's files, or through the journal. Confined to the partition's owner thread.
+ *
+ * <p>A replica confirms only a contiguous prefix of its log, so a journaled write also waits for a running sync of
+ * earlier writes. A crash could otherwise leave a hole before a confirmed record.
  */
 final class SyncState {
 

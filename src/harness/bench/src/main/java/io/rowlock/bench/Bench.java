@@ -27,6 +27,7 @@ import io.rowlock.bench.scale.OffsetTableBenchmark;
 import io.rowlock.bench.scale.PartitionScaleBenchmark;
 import io.rowlock.bench.schema.ValidationBenchmark;
 import io.rowlock.bench.security.SecurityBenchmark;
+import io.rowlock.bench.service.ConsumersBenchmark;
 import io.rowlock.bench.service.DistanceBenchmark;
 import io.rowlock.bench.service.ServiceBenchmark;
 import io.rowlock.bench.service.SnapshotBenchmark;
@@ -75,6 +76,7 @@ public final class Bench {
                 case "distance" -> DistanceBenchmark.run(rest);
                 case "snapshot" -> SnapshotBenchmark.run();
                 case "start" -> StartBenchmark.run(rest);
+                case "consumers" -> ConsumersBenchmark.run();
                 case "inbox" -> InboxBenchmark.run(rest);
                 case "table" -> TableBenchmark.run(rest);
                 case "transactions" -> TransactionBenchmark.run(rest);
@@ -117,6 +119,7 @@ public final class Bench {
                 SnapshotBenchmark.USAGE,
                 StartBenchmark.USAGE,
                 InboxBenchmark.USAGE,
+                ConsumersBenchmark.USAGE,
                 TableBenchmark.USAGE,
                 TransactionBenchmark.USAGE,
                 ValidationBenchmark.USAGE,

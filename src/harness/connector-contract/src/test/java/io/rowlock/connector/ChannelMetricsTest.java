@@ -10,6 +10,7 @@ import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,10 @@ class ChannelMetricsTest {
             Wait.until("the slow one is seen", () -> meters.read("rowlock.channel.oldest") > 0);
             Wait.result(messages.get(2).ack());
             Wait.until("nothing is slow", () -> meters.read("rowlock.channel.oldest") == 0);
+
+            Set<String> remaining = meters.gauges();
+            application.close();
+            assertThat(remaining).isEmpty();
         }
     }
 

@@ -16,6 +16,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -81,6 +82,10 @@ class Meters {
                 gauges.put(instrument, (Consumer<ObservableDoubleMeasurement>) first);
                 return answering(method.getReturnType(), instrument);
             }
+            case "close" -> {
+                gauges.remove(instrument);
+                return null;
+            }
             default -> {
                 boolean isSame = method.getReturnType().isInstance(self);
                 boolean isNamed = Meter.class.isAssignableFrom(method.getDeclaringClass());
@@ -93,6 +98,11 @@ class Meters {
         return measurements.stream()
                 .filter(each -> each.instrument().equals(instrument))
                 .toList();
+    }
+
+    /** A view that outlives the application. */
+    Set<String> gauges() {
+        return gauges.keySet();
     }
 
     /** What a gauge shows now. */

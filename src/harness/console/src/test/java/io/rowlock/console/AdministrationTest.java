@@ -39,6 +39,11 @@ class AdministrationTest extends OnOneNode {
         user.press("Add partitions");
         user.fill("New total", "3" + ENTER);
         user.sees(".page-header", "3 partitions");
+        user.press("Change replicas");
+        user.fill("Replication factor", "2" + ENTER);
+        user.sees("dialog [role=alert]", "needs as many nodes");
+        user.fill("Replication factor", "1");
+        user.confirm("Add replicas", "Topic orders has 1 replica.");
         user.press("Partitions");
         user.seesRow("Partition 2 Node");
         user.press("Settings");
@@ -203,9 +208,19 @@ class AdministrationTest extends OnOneNode {
                             found -> !found.isEmpty());
         }
 
-        user.open(node, "/outboxes/cluster/inbox");
-        user.seesRow("billing ada due 1 1 Held No account");
+        user.open(node, "/topics/bills/consumers");
+        user.seesRow("billing Inbox in cluster");
+        user.press("billing");
+        user.seesRow("billing ada due 1 1 Held");
+        user.seesRow("Last error: No account");
         user.browser().screenshot("inbox");
+        user.fill("Filter by inbox, key or error", "timeout");
+        user.sees(".state", "No matches");
+        user.fill("Filter by inbox, key or error", "account");
+        user.seesRow("No account");
+        user.press("Retry all");
+        user.confirm("Retry all", "Retried 1 key.");
+        user.open(node, "/outboxes/cluster/inbox?inbox=billing");
         user.press("Retry " + record);
         user.confirm("Retry", "is due.");
         user.press("Discard " + record);

@@ -103,7 +103,7 @@ class FindingTest extends OnOneNode {
         user.sees("[aria-label='Highest lag'] tr", "shipping Classic Empty orders 0 17 3 h");
         user.browser().screenshot("overview");
         user.press("orders");
-        user.seesRow("audit Classic Empty 0 0 None");
+        user.seesRow("audit Group");
         assertThat(user.rows()).hasSize(2);
         user.press("Sort by Lag");
         user.sees("tbody tr:first-child", "shipping");
@@ -193,7 +193,9 @@ class FindingTest extends OnOneNode {
                         .contains(",\"'=1+1\",\"odd, \"\"Zoë\"\"\nline\",\"\"\r\n", ",\"'@odd\",\"" + large));
 
         user.open(node, "/topics/saved/records");
+        kafka.commit("backup", "saved", 0, 0);
         user.press("Purge records");
+        user.sees("dialog li", "The group backup:");
         user.fill("Type the name to confirm", "saved" + ENTER);
         user.sees(".state", "No records yet");
     }

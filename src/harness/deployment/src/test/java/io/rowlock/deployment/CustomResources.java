@@ -79,6 +79,7 @@ final class CustomResources {
             "postgresql.cnpg.io/v1/Cluster",
             new Shape(
                     Set.of(
+                            "spec.affinity.podAntiAffinityType",
                             "spec.bootstrap.initdb.database",
                             "spec.bootstrap.initdb.owner",
                             "spec.bootstrap.recovery.source",

@@ -190,7 +190,7 @@ class KubeletTest {
         }
     }
 
-    /** As docs/manage/upgrade-notes.md describes. */
+    /** As docs/manage/upgrade.md#required-steps describes. */
     @Test
     void theReleasedProductionOverlayTurnsOnPeerTlsInTwoSteps() throws Exception {
         String overlay = "kubernetes/overlays/production";

@@ -38,7 +38,7 @@ class ReleaseScriptTest {
         assertThat(scratch.resolve("rowlock-7.8.9-rc.1/docs/deploy/install.md"))
                 .content()
                 .contains("rowlock-7.8.9-rc.1.tar.gz");
-        assertThat(scratch.resolve("rowlock-7.8.9-rc.1/docs/develop/libraries.md"))
+        assertThat(scratch.resolve("rowlock-7.8.9-rc.1/docs/develop/quarkus.md"))
                 .content()
                 .contains("tar -xzf rowlock-libraries-7.8.9-rc.1.tar.gz");
         assertThat(scratch.resolve("rowlock-7.8.9-rc.1/docs/manage/upgrade.md"))

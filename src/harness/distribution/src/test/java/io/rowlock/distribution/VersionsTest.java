@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the published libraries on the framework versions of {@code docs/develop/versions.md} that the build does not use. */
+/** Runs the published libraries on the other framework versions that {@code docs/develop/quarkus.md} lists. */
 @LongTier
 @ExtendWith(SharedRepository.class)
 class VersionsTest {
@@ -42,7 +42,7 @@ class VersionsTest {
     @ParameterizedTest
     @ValueSource(strings = {"3.27.2", "3.37.4"})
     void theExtensionRunsOnQuarkus(String version) throws Exception {
-        assertThat(page("versions.md")).contains(version);
+        assertThat(page("quarkus.md")).contains(version);
         writeQuarkusApplication();
         assertThat(maven("-Dquarkus.version=" + version, "package"))
                 .contains(passed(1), "powered by Quarkus " + version);
@@ -82,7 +82,7 @@ class VersionsTest {
 
     @Test
     void theClientRunsOnVertx5() throws Exception {
-        assertThat(page("versions.md")).contains(VERTX);
+        assertThat(page("quarkus.md")).contains(VERTX);
         String bom = dependency(
                 "io.vertx",
                 "vertx-dependencies",
@@ -104,7 +104,7 @@ class VersionsTest {
     @ValueSource(booleans = {false, true})
     void theGuidesServiceRunsOnSpringBoot3(boolean hasInbox) throws Exception {
         String group = "groupId = \"billing\"";
-        assertThat(page("versions.md")).contains(SPRING_BOOT);
+        assertThat(page("quarkus.md")).contains(SPRING_BOOT);
         for (Block block : TutorialPage.blocks(page("spring-boot.md"))) {
             if (block.language().equals("java") || block.language().equals("properties")) {
                 project.write(

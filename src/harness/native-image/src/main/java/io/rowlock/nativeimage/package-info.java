@@ -1,4 +1,4 @@
-/** A {@code native-image} command for tests. See docs/contributing/native-executable.md. */
+/** A {@code native-image} command for tests. See docs/contributing/testing.md#native-executable. */
 @NullMarked
 package io.rowlock.nativeimage;
 

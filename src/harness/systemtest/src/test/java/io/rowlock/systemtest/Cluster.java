@@ -61,6 +61,7 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
     private final IntFunction<Map<String, String>> ownSettings;
     private final List<SickDisk> sickDisks = new ArrayList<>();
     private boolean hasSickDisks;
+    private boolean sharedByTests;
     private IntPredicate demotable = id -> true;
     private @Nullable RowlockCluster processes;
 
@@ -129,8 +130,6 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
     }
 
     private void prepareForSickness(RowlockProcess node) {
-        // The test would otherwise wait 30 s for each demoted node, and twice as long after a relapse.
-        node.set(RowlockCluster.DEMOTION + "probation.ms", "1000");
         RequiredTool.warnUnlessThere(SickDisk.isSupported(), "cc on Linux", "apt-get install gcc");
         if (SickDisk.isSupported()) {
             sickDisks.add(new SickDisk(node));
@@ -139,6 +138,7 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        sharedByTests = true;
         start(ProjectLayout::nodeJar);
     }
 
@@ -199,6 +199,11 @@ public final class Cluster implements Brokers, BeforeAllCallback, AfterAllCallba
         // Shorter clocks: a new group does not wait for more members, and a test can choose a short session.
         all.put("rowlock.broker.group.initial.rebalance.delay.ms", "0");
         all.put("rowlock.broker.group.min.session.timeout.ms", "500");
+        if (sharedByTests || hasSickDisks) {
+            // A node's fifth kill demotes it for 30 s, and its seventh for 2 minutes, which is longer than a test
+            // waits.
+            all.putIfAbsent(RowlockCluster.DEMOTION + "probation.ms", "1000");
+        }
         return all;
     }
 

@@ -13,7 +13,6 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A database with Rowlock's functions.
@@ -45,19 +44,21 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
     /** Like {@link #create}, with the script of release 80f7a89e. */
     public static OutboxDatabase createReleased(PostgresAccess admin, String name) {
         PostgresAccess owner = createEmpty(admin, name);
-        run(
-                owner,
-                Stream.of("schema", "outbox-1", "position-rules-1", "position-1")
-                        .map(InstallScript::part)
-                        .toArray(String[]::new));
+        run(owner, ReleasedSql.upTo("position-1"));
         return withApplication(admin, owner, name + "_app");
     }
 
     /** Like {@link #create}, with the script of release 1.0.0. */
     public static OutboxDatabase createWithFirstSinks(PostgresAccess admin, String name) {
         PostgresAccess owner = createEmpty(admin, name);
-        String script = InstallScript.text();
-        run(owner, script.substring(0, script.indexOf(InstallScript.part("position-3"))));
+        run(owner, ReleasedSql.upTo("table-1"));
+        return withApplication(admin, owner, name + "_app");
+    }
+
+    /** Like {@link #create}, with the script of release 1.1.0. */
+    public static OutboxDatabase createWithFirstInbox(PostgresAccess admin, String name) {
+        PostgresAccess owner = createEmpty(admin, name);
+        run(owner, ReleasedSql.upTo("table-4"));
         return withApplication(admin, owner, name + "_app");
     }
 

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs the code blocks of a documentation page, in the environment that {@code docs/recipes/README.md} describes. */
+/** Runs the code blocks of a documentation page, in the environment that {@code docs/recipes/sql.md} describes. */
 public final class PageRun implements AutoCloseable {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)\n(.*?)^```$");
@@ -60,6 +60,15 @@ public final class PageRun implements AutoCloseable {
     /** Blocks of SQL need it. */
     public static void requirePsql() {
         RequiredTool.isThere(RequiredTool.isOnPath("psql"), "psql", "Debian: apt-get install postgresql-client");
+    }
+
+    /** The Python programs of the manual need these. */
+    public static void requirePython() {
+        String check = "psql --version && /usr/bin/python3 -c 'import confluent_kafka, psycopg2'";
+        RequiredTool.isThere(
+                CommandResult.of(List.of("sh", "-c", check), "").exitCode() == 0,
+                "psql, and Python with confluent-kafka and psycopg2",
+                "Debian: apt-get install postgresql-client python3-confluent-kafka python3-psycopg2");
     }
 
     /** Returns the code of the first block in that language. */

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 
 /**
  * Declares which client or tool a test runs and which features it verifies, for
- * {@code docs/reference/compatibility.md} and {@code docs/contributing/compatibility-tests.md}. Each client there has a
+ * {@code docs/reference/compatibility.md} and {@code docs/contributing/testing.md#compatibility-with-kafka}. Each client there has a
  * test, and removing its last test removes the client.
  */
 @Retention(RetentionPolicy.RUNTIME)

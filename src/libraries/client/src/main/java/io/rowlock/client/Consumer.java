@@ -184,6 +184,22 @@ public final class Consumer {
         consumerLoop.run(() -> consumerLoop.setRack(rack));
     }
 
+    /**
+     * Makes {@link OffsetReset#LATEST} apply only to the group's first start in a topic. Call it before you subscribe.
+     *
+     * <ul>
+     *   <li>If the records at its offset are deleted, the consumer continues at the log start offset.
+     *   <li>A first start that is committed includes the records that were written since this call.
+     *   <li>Commits without metadata get a mark, for which Rowlock keeps them for a year, and across a re-creation of the topic.
+     *       A group whose id contains a UUID is taken for a temporary one, and gets no mark.
+     * </ul>
+     *
+     * @throws IllegalStateException if the consumer has no group
+     */
+    public void keepBacklog() {
+        consumerLoop.keepBacklog();
+    }
+
     /** Returns an immutable snapshot of the assigned partitions. */
     public Set<TopicPartition> assignment() {
         return consumerLoop.assignment().ids();

@@ -4,8 +4,6 @@ import io.rowlock.connector.converter.RecordConverter;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.enterprise.inject.spi.BeanManager;
-import jakarta.inject.Inject;
 import java.lang.reflect.Type;
 import java.util.Objects;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -19,16 +17,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
 
-    private @Nullable RecordConverter reader;
-
-    @Inject
-    void initialize(BeanManager beans) {
-        reader = new RecordConverter(beans);
-    }
-
-    private RecordConverter reader() {
-        return Objects.requireNonNull(reader);
-    }
+    private final RecordConverter reader = new RecordConverter();
 
     /**
      * Accepts any key type if the channel has no key deserializer. The payload is already converted to the method's
@@ -59,7 +48,7 @@ public class KeyValueFromKafkaRecordExtractor implements KeyValueExtractor {
      */
     @Override
     public @Nullable Object extractKey(Message<?> message, Type keyType) {
-        return reader().key(Objects.requireNonNull(source(message)), keyType);
+        return reader.key(Objects.requireNonNull(source(message)), keyType);
     }
 
     @Override

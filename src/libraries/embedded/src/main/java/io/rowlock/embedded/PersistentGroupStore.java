@@ -1,6 +1,7 @@
 package io.rowlock.embedded;
 
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.memory.InMemoryCoordinatorStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -70,6 +71,12 @@ final class PersistentGroupStore implements CoordinatorStore, TransactionStore {
     @Override
     public ShareStateStore shares() {
         return shares;
+    }
+
+    /** The statuses are not written, because the next survey finds them again. */
+    @Override
+    public ConsumerStore consumers() {
+        return memory.consumers();
     }
 
     @Override
@@ -178,5 +185,12 @@ final class PersistentGroupStore implements CoordinatorStore, TransactionStore {
     @Override
     public CompletionStage<List<List<CommittedOffset>>> fetchOffsets(List<CommittedOffsetQuery> queries) {
         return memory.fetchOffsets(queries);
+    }
+
+    /** Writes the offsets that groups have received for added partitions. */
+    void flush() throws IOException {
+        synchronized (memory) {
+            file.write(memory.contents());
+        }
     }
 }

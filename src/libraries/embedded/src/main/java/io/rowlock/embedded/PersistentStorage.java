@@ -18,6 +18,7 @@ import io.rowlock.ports.RealDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Storage that survives a restart. Three small files hold what a node stores in PostgreSQL, and each is written before
@@ -32,6 +33,7 @@ final class PersistentStorage implements Storage {
     private final ClusterFile clusterFile;
     private final OffsetsFile offsetsFile;
     private final ShareStateFile shareStateFile;
+    private volatile @Nullable PersistentGroupStore groups;
 
     PersistentStorage(Path root, Clock clock, RandomSource random) {
         this.root = root;
@@ -71,6 +73,10 @@ final class PersistentStorage implements Storage {
     public void persistChangesOf(MetadataCache metadata) {
         metadata.addListener((before, now, change) -> {
             try {
+                PersistentGroupStore offsets = groups;
+                if (offsets != null && change.topics().stream().anyMatch(topic -> before.topic(topic.id()) != null)) {
+                    offsets.flush();
+                }
                 clusterFile.write(now);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot persist topics and settings", e);
@@ -80,6 +86,9 @@ final class PersistentStorage implements Storage {
 
     @Override
     public CoordinatorStore groups(InMemoryMetadataStore cluster) throws IOException {
-        return new PersistentGroupStore(new InMemoryCoordinatorStore(cluster, clock), offsetsFile, shareStateFile);
+        PersistentGroupStore created =
+                new PersistentGroupStore(new InMemoryCoordinatorStore(cluster, clock), offsetsFile, shareStateFile);
+        groups = created;
+        return created;
     }
 }

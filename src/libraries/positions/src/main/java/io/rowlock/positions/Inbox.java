@@ -32,6 +32,7 @@ public record Inbox(
     private static final long IDLE_MIN_MILLIS = 20;
     private static final long IDLE_MAX_MILLIS = 500;
 
+    private static final String WAS_CREATED = "SELECT pg_stat_get_xact_tuples_inserted('rowlock.inbox'::regclass) > 0";
     private static final String OPEN =
             "SELECT true FROM rowlock.open_inbox(?, ?, ?, ?::integer * interval '1 ms', ?, ?, ?::text::bigint[])";
 
@@ -80,7 +81,9 @@ public record Inbox(
         String offsets = IntStream.rangeClosed(0, starts.isEmpty() ? -1 : Collections.max(starts.keySet()))
                 .mapToObj(partition -> Objects.toString(starts.get(partition), "NULL"))
                 .collect(Collectors.joining(",", "{", "}"));
-        return session.query("SET TRANSACTION ISOLATION LEVEL READ COMMITTED")
+        return readCommitted(session)
+                // The offsets are only a default, so the warning that they have no effect does not apply.
+                .thenCompose(none -> session.query("SET LOCAL client_min_messages = error"))
                 .thenCompose(none -> session.test("SELECT to_regproc('rowlock.open_inbox') IS NOT NULL"))
                 .thenCompose(isInstalled -> {
                     if (!isInstalled) {
@@ -90,17 +93,35 @@ public record Inbox(
                     }
                     return session.test(
                             OPEN, name(), topic, maxAttempts, backoffMillis, deadLetterTopic, group, offsets);
+                })
+                .thenCompose(opened -> session.test(WAS_CREATED))
+                .thenApply(isNew -> {
+                    if (isNew && starts.values().stream().anyMatch(offset -> offset > 0)) {
+                        System.getLogger(Inbox.class.getName())
+                                .log(
+                                        System.Logger.Level.WARNING,
+                                        "Inbox " + name()
+                                                + " is new. It leaves out the records before its group's positions, or else before these offsets, by partition: "
+                                                + offsets);
+                    }
+                    return true;
                 });
     }
 
     /** Reserves a due record. It needs a transaction of its own, whose commit is not durable. */
     public CompletionStage<Optional<InboxRecord>> reserve(SqlSession session) {
-        return session.query(InboxRecord.RESERVE, name())
+        return readCommitted(session)
+                .thenCompose(none -> session.query(InboxRecord.RESERVE, name()))
                 .thenApply(rows -> rows.stream().findFirst().map(InboxRecord::of));
     }
 
     /** Returns the pause after a worker has found no record, given its previous pause. */
     public static long idleMillis(long previous) {
         return Math.max(IDLE_MIN_MILLIS, Math.min(IDLE_MAX_MILLIS, 2 * previous));
+    }
+
+    /** Under the application's isolation level, the workers' bookkeeping would conflict. */
+    static CompletionStage<?> readCommitted(SqlSession session) {
+        return session.query("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
     }
 }

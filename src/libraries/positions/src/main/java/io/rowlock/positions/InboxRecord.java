@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,17 @@ public record InboxRecord(
                 .map(cause -> cause.toString().replace('\0', ' '))
                 .map(text -> text.substring(0, Math.min(text.length(), CAUSE_CHARS_MAX)))
                 .reduce("", (outer, inner) -> outer.isEmpty() ? inner : inner + ", which caused " + outer);
-        return session.query("SELECT rowlock.retry(?, NULL, ?)", id, error).thenApply(rows -> (String) rows.get(0)[0]);
+        return Inbox.readCommitted(session)
+                .thenCompose(none -> session.query("SELECT rowlock.retry(?, NULL, ?)", id, error))
+                .thenApply(rows -> (String) rows.get(0)[0]);
+    }
+
+    /** Returns the attempt, because the record is not at fault. The SQL of release 1.1.0 does that when the reservation ends. */
+    public CompletionStage<Boolean> release(SqlSession session) {
+        return Inbox.readCommitted(session)
+                .thenCompose(none -> session.test("SELECT to_regproc('rowlock.inbox_release') IS NOT NULL"))
+                .thenCompose(exists -> exists
+                        ? session.test("SELECT rowlock.inbox_release(?)", id)
+                        : CompletableFuture.completedFuture(false));
     }
 }

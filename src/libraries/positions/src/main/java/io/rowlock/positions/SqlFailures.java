@@ -1,8 +1,14 @@
 package io.rowlock.positions;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLTransientConnectionException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Classifies failures by their SQLSTATE. */
@@ -10,6 +16,26 @@ public final class SqlFailures {
 
     /** Invalid data, a missing schema, a missing function or right, an exceeded limit, a missing feature level, and a re-created topic. */
     private static final String PERMANENT = "(22|3F|42|54)...|55000|RL002";
+
+    /**
+     * A lost or rejected connection, a server that is stopping, full or read-only, a conflict with another transaction, and a lock timeout.
+     */
+    private static final String TRANSIENT = "(08|28)...|57P0.|53[13]00|25006|25P03|40001|40P01|55P03";
+
+    /** The pools of Quarkus and WildFly, and Vert.x's client, report these without a SQLSTATE. */
+    private static final Pattern NO_CONNECTION = Pattern.compile(
+            "^java.sql.SQLException: (.{0,7}[Aa]cquisition timeout|.{0,60}IJ000453)|^io.vertx.sqlclient.ClosedConnectionException");
+
+    /** WildFly and Open Liberty stop an application's EJBs before they tell it that it is stopping. */
+    private static final Set<String> STOPPED_EJB =
+            Set.of("ComponentIsStoppedException", "EJBComponentUnavailableException", "EJBStoppedException");
+
+    /** How Narayana, Hibernate and Spring report a transaction's timeout. */
+    private static final Pattern TIMED_OUT = Pattern.compile(
+            "^\\S+: (ARJUNA016(102|063)|.{0,40}rolled back in a different thread)|^\\S+TransactionTimedOutException");
+
+    /** A timeout can come from a migration's lock or from the record. After this many, it counts as the record's. */
+    private static final int TIMEOUTS_MAX = 10;
 
     private static final int MAX_CAUSES = 100;
 
@@ -32,6 +58,45 @@ public final class SqlFailures {
     /** Whether a position belongs to another topic id than the record. */
     public static boolean isOtherTopic(Throwable failure) {
         return hasState(failure, "RL002");
+    }
+
+    /** Whether a position cannot advance because its topic is deleted or has another id. */
+    public static boolean isChangedTopic(Throwable failure) {
+        return hasState(failure, "RL002|42704");
+    }
+
+    /** Whether the transaction has lost against another one, so that the database itself works. */
+    public static boolean isConflict(Throwable failure) {
+        return related(failure).anyMatch(each -> hasState(each, "40001|40P01"));
+    }
+
+    /** Whether a method has failed for the state of its database or server, so that no failure strategy may give its record up. */
+    public static boolean isTransient(Throwable failure) {
+        return related(failure)
+                .anyMatch(each -> each instanceof SQLTransientConnectionException
+                        || (each instanceof SQLException && hasState(each, TRANSIENT))
+                        || STOPPED_EJB.contains(each.getClass().getSimpleName())
+                        || NO_CONNECTION.matcher(each.toString()).find());
+    }
+
+    /** Like {@link #isTransient(Throwable)}, and also true for the first timeouts of a record. */
+    public static boolean isTransient(Throwable failure, int earlierAttempts) {
+        return isTransient(failure)
+                || (earlierAttempts < TIMEOUTS_MAX
+                        && related(failure)
+                                .anyMatch(each -> each instanceof SQLTimeoutException
+                                        || hasState(each, "57014")
+                                        || TIMED_OUT.matcher(each.toString()).find()));
+    }
+
+    /** The causes and the suppressed exceptions. JTA reports a failed commit among the latter. */
+    private static Stream<Throwable> related(Throwable failure) {
+        List<Throwable> all = new ArrayList<>(List.of(failure));
+        for (int i = 0; i < Math.min(all.size(), MAX_CAUSES); i++) {
+            Stream.ofNullable(all.get(i).getCause()).forEach(all::add);
+            all.addAll(List.of(all.get(i).getSuppressed()));
+        }
+        return all.stream();
     }
 
     private static boolean hasState(Throwable failure, String pattern) {

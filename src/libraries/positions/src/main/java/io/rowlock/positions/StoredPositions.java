@@ -11,6 +11,10 @@ import java.util.concurrent.CompletionStage;
 /**
  * The positions of some partitions as they were read at one time, which decide where consumption starts.
  *
+ * <p>A position moves to the id of a re-created topic only for a record of that topic, and only if it is not above the
+ * log start offset. Otherwise a restore of the deleted topic would lack the position, or a promoted topic would skip
+ * records.
+ *
  * @param <P> the Kafka client's type for a partition
  * @param <O> its type for a committed offset
  */
@@ -40,6 +44,7 @@ public final class StoredPositions<P, O> {
     private final boolean isMirrored;
     private final Map<P, O> offsets = new HashMap<>();
     private final Map<P, Long> versions = new HashMap<>();
+    private final Map<P, Long> moved = new HashMap<>();
 
     private StoredPositions(ClientTypes<P, O> types, boolean isMirrored) {
         this.types = types;
@@ -82,6 +87,18 @@ public final class StoredPositions<P, O> {
     }
 
     /**
+     * Lets {@link #applyResets} move positions of another topic id to the current topic, if they cover none of its records. That holds for a
+     * re-created topic which continues its offsets.
+     */
+    public void moveIfNotBeyond(Map<P, Long> logStarts) {
+        offsets.forEach((partition, position) -> {
+            if (types.offset(position) <= logStarts.getOrDefault(partition, -1L)) {
+                moved.put(partition, types.offset(position));
+            }
+        });
+    }
+
+    /**
      * Stores first offsets and an operator's resets in an application's database, and returns where consumption starts. Fails if a
      * position has changed since it was read, because its owner may have stored the same reset and consumed from there.
      *
@@ -90,12 +107,13 @@ public final class StoredPositions<P, O> {
     public CompletionStage<Map<P, O>> applyResets(SqlSession session, Map<P, O> committed) {
         Map<P, O> starts = new HashMap<>(offsets);
         Map<P, Long> resets = new TreeMap<>(Comparator.comparing(types::key));
+        resets.putAll(moved);
         committed.forEach((partition, offset) -> {
             if (!has(partition) || !types.metadata(offset).equals(Positions.TAG)) {
                 resets.put(partition, types.offset(offset));
-                starts.put(partition, types.tagged(types.offset(offset), -1));
             }
         });
+        resets.forEach((partition, offset) -> starts.put(partition, types.tagged(offset, -1)));
         return SqlSession.forEach(resets.entrySet(), each -> reset(session, each.getKey(), each.getValue()))
                 .thenApply(done -> starts);
     }

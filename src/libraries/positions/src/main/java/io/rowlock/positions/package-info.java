@@ -1,4 +1,4 @@
-/** The positions of exactly-once consumers, as docs/design/sql-positions.md describes them. Not an API for applications. */
+/** The positions of exactly-once consumers, as docs/design/sql.md#positions describes them. Not an API for applications. */
 @NullMarked
 package io.rowlock.positions;
 

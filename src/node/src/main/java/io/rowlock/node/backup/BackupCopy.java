@@ -73,6 +73,7 @@ record BackupCopy(Backup backup, Bucket target, Clock clock, PrintWriter out) {
                         losses.add(new Loss(
                                 Backup.ORIGIN,
                                 topic.name(),
+                                List.of(id.index()),
                                 "Partition " + topic.name() + "-" + id.index()
                                         + " was restored from a damaged backup. Its transactions may be partial,"
                                         + " and its keys may have earlier values. New records begin at offset "

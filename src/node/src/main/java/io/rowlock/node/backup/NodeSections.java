@@ -61,7 +61,7 @@ public class NodeSections {
 
     /** The sections can be read once the registry has started. */
     public List<BackupSection> all(BrokerSettings settings) {
-        return of(settings, image -> readOffsets(), image -> readSchemas());
+        return of(settings, this::readOffsets, image -> readSchemas());
     }
 
     static List<BackupSection> of(BrokerSettings settings, Reader offsets, Reader schemas) {
@@ -73,9 +73,10 @@ public class NodeSections {
     }
 
     /** Opens a connection of its own, because elections and offset commits would wait for a pooled one. */
-    private byte[] readOffsets() throws IOException {
+    private byte[] readOffsets(MetadataImage image) throws IOException {
         try (AgroalDataSource direct = DirectConnections.withTimeout(dataSource, READ_TIMEOUT)) {
-            return Sql.inAutoCommit(direct, OffsetsSection::read).encode();
+            return Sql.inAutoCommit(direct, sql -> OffsetsSection.read(sql, image))
+                    .encode();
         } catch (SQLException e) {
             throw new IOException("cannot read the group offsets from PostgreSQL: " + e.getMessage(), e);
         }

@@ -1,6 +1,8 @@
 package io.rowlock.node.backup;
 
+import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.node.backup.LinkedOffsets.GroupTopic;
 import io.rowlock.store.group.SavedOffsetRows;
 import io.rowlock.store.jdbc.Sql;
 import java.io.ByteArrayInputStream;
@@ -12,22 +14,33 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The content of the section {@value #NAME}.
  *
  * @param nextProducerId lets a restore retire the producer ids that the records have
+ * @param localCommits see {@link LinkedOffsets#readLocal}. Null in the backups of release 1.1.0 and earlier, whose readers stop before it
  */
-record OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
+record OffsetsSection(
+        long nextProducerId,
+        List<SavedOffset> offsets,
+        @Nullable List<GroupTopic> localCommits) {
 
     static final String NAME = "offsets";
 
     private static final int FORMAT = 1;
 
-    static OffsetsSection read(Sql sql) {
+    OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
+        this(nextProducerId, offsets, null);
+    }
+
+    static OffsetsSection read(Sql sql, MetadataImage image) {
         List<SavedOffset> offsets = SavedOffsetRows.read(sql);
         return new OffsetsSection(
-                sql.single("SELECT next_id FROM rowlock.producer_id", row -> row.getLong(1)), offsets);
+                sql.single("SELECT next_id FROM rowlock.producer_id", row -> row.getLong(1)),
+                offsets,
+                LinkedOffsets.readLocal(sql, image));
     }
 
     byte[] encode() throws IOException {
@@ -39,11 +52,17 @@ record OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
         for (SavedOffset each : offsets) {
             out.writeUTF(each.kind().name());
             writeText(each.groupId(), out);
-            out.writeLong(each.topicId().getMostSignificantBits());
-            out.writeLong(each.topicId().getLeastSignificantBits());
+            writeId(each.topicId(), out);
             out.writeInt(each.partition());
             out.writeLong(each.offset());
             writeText(each.metadata(), out);
+        }
+        if (localCommits != null) {
+            out.writeInt(localCommits.size());
+            for (GroupTopic each : localCommits) {
+                writeText(each.groupId(), out);
+                writeId(each.topicId(), out);
+            }
         }
         return bytes.toByteArray();
     }
@@ -65,7 +84,20 @@ record OffsetsSection(long nextProducerId, List<SavedOffset> offsets) {
                     in.readLong(),
                     readText(in)));
         }
-        return new OffsetsSection(nextProducerId, offsets);
+        return new OffsetsSection(nextProducerId, offsets, in.available() > 0 ? readLocalCommits(in) : null);
+    }
+
+    private static List<GroupTopic> readLocalCommits(DataInputStream in) throws IOException {
+        List<GroupTopic> commits = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            commits.add(new GroupTopic(readText(in), new UUID(in.readLong(), in.readLong())));
+        }
+        return commits;
+    }
+
+    private static void writeId(UUID id, DataOutputStream out) throws IOException {
+        out.writeLong(id.getMostSignificantBits());
+        out.writeLong(id.getLeastSignificantBits());
     }
 
     /** An escaped string can exceed the 65,535 bytes of {@code writeUTF}. */

@@ -189,6 +189,7 @@ public final class Restore {
                 plan.backup().losses());
         Sql sql = new Sql(connection);
         SavedOffsetRows.write(sql, plan.offsets());
+        LinkedOffsets.markAsCopies(sql, LinkedOffsets.copiesIn(plan.backup().offsets(), plan.originalTopics()));
         RegistryRestore.write(sql, plan.backup().schemas());
         return true;
     }

@@ -34,7 +34,9 @@ import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import io.rowlock.store.database.ConnectionProbe;
 import jakarta.inject.Singleton;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +73,9 @@ public class BrokerEngine implements Engine {
     @Override
     public void start(Context context) throws Exception {
         NodeSettings settings = context.settings();
+        Map<String, OutboxSource> outboxes =
+                new HashMap<>(Map.of(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool)));
+        settings.outboxSources().forEach(source -> outboxes.put(source.name(), JdbcOutboxSource.of(source)));
         RunningBroker started = RunningBroker.start(
                 new BrokerConfig(
                         settings.nodeId(),
@@ -92,7 +97,8 @@ public class BrokerEngine implements Engine {
                         context.directory(),
                         new BrokerStores(context.store(), context.groupStore(), context.leadershipStore()),
                         context.membership(),
-                        context.metadata()),
+                        context.metadata(),
+                        outboxes),
                 addresses(settings, true),
                 addresses(settings, false),
                 linkPorts(context));
@@ -103,8 +109,6 @@ public class BrokerEngine implements Engine {
                 .ifPresent(started::trace);
         started.alsoRead(certificates::read);
         started.stats().alsoReport(probe::report);
-        started.attachOutbox(OutboxSource.CLUSTER, JdbcOutboxSource.pooled(outboxPool));
-        settings.outboxSources().forEach(source -> started.attachOutbox(source.name(), JdbcOutboxSource.of(source)));
         outboxSources = settings.outboxSources();
         broker = started;
     }

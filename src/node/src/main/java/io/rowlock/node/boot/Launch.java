@@ -8,6 +8,7 @@ import io.rowlock.ports.PermissionRepairingDisk;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.postgres.EmbeddedPostgres;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ record Launch(
         EmbeddedPostgresStep embedded = null;
         if (settings.databaseUrl() == null) {
             guard.checkEmbedded();
+            if (!EmbeddedPostgres.existsIn(directory.directory().root())) {
+                // The log holds its lines back until Quarkus has started.
+                System.out.println(
+                        "This is the first start, which takes longer because it creates the embedded PostgreSQL.");
+            }
             embedded = new EmbeddedPostgresStep(directory.directory().root());
             steps.start(embedded);
         }

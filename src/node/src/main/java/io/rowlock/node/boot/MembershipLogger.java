@@ -3,6 +3,8 @@ package io.rowlock.node.boot;
 import io.quarkus.runtime.Quarkus;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.RollCallException;
+import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,12 @@ public final class MembershipLogger implements Membership.Listener {
 
     @Override
     public void onLeaseExpired(@Nullable Throwable lastFailure) {
+        if (lastFailure != null && Stages.cause(lastFailure) instanceof RollCallException rollCall) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The lease of node " + nodeId + " has lapsed during a roll call. " + rollCall.getMessage());
+            return;
+        }
         LOG.log(
                 System.Logger.Level.WARNING,
                 "The lease of node " + nodeId + " has lapsed because PostgreSQL did not confirm its renewal; the node"

@@ -73,6 +73,11 @@ final class MembershipStep implements Step {
     }
 
     @Override
+    public @Nullable String waitReason() {
+        return rollCall.current();
+    }
+
+    @Override
     public void start() throws InterruptedException, IOException {
         for (int attempt = 1; ; attempt++) {
             try {
@@ -96,7 +101,7 @@ final class MembershipStep implements Step {
                             "Node " + settings.nodeId() + " has a secured listener, but the cluster's feature "
                                     + Feature.SECURITY.featureName() + " is off. Run this release on all nodes with"
                                     + " PLAINTEXT listeners first. If feature upgrades are manual, then run"
-                                    + " kafka-features upgrade.");
+                                    + " rowlock cluster features.");
                 }
                 directory.markLossReported();
                 new DirectoryOwner(membership.registered().clusterId(), settings.nodeId(), directory.id())

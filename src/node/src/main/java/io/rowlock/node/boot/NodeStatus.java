@@ -16,9 +16,11 @@ public class NodeStatus {
     private volatile @Nullable String notServingReason = "the node is starting";
     private volatile Duration stuckAfter = Duration.ofHours(1);
     private volatile boolean started;
+    private volatile @Nullable Step latestStep;
 
     /** Records the current startup step. */
     void onStep(Step step) {
+        latestStep = step;
         notServingReason = "the node is starting; current step: " + step.name();
     }
 
@@ -46,7 +48,10 @@ public class NodeStatus {
 
     /** The reason why the node is not serving, during startup and shutdown; otherwise null. */
     public @Nullable String notServingReason() {
-        return notServingReason;
+        String reason = notServingReason;
+        Step step = latestStep;
+        String wait = step == null ? null : step.waitReason();
+        return reason == null || wait == null ? reason : reason + ". " + wait;
     }
 
     /** How long a critical thread may hang before the liveness check fails. */

@@ -40,7 +40,7 @@ import picocli.CommandLine.Unmatched;
         description = {
             "Rebuild a lost database from the data directories of stopped nodes.",
             "Run it once on each node with that node's settings, or once with all directories. The run that adds the last"
-                    + " directory writes the cluster. See docs/manage/rebuild.md.",
+                    + " directory writes the cluster. See docs/manage/postgresql-failover.md#rebuild-a-lost-database.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",

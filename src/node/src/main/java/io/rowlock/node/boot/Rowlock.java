@@ -45,11 +45,7 @@ public final class Rowlock {
         if (!SettingArguments.areSettings(List.of(args))) {
             PrintWriter out = new PrintWriter(System.out, true, Charset.defaultCharset());
             PrintWriter err = new PrintWriter(System.err, true, Charset.defaultCharset());
-            Terminal terminal = Terminal.ofProcess(err);
-            List<Object> commands = new ArrayList<>(ClientCommands.all(terminal));
-            commands.add(new SqlCommand(terminal));
-            commands.add(new RebuildCommand());
-            commands.add(new RestoreCommand());
+            List<Object> commands = commands(Terminal.ofProcess(err));
             System.exit(RowlockCommand.execute(out, err, Rowlock::report, commands, args));
         }
         OutOfMemoryExit.install();
@@ -62,6 +58,15 @@ public final class Rowlock {
         HIBERNATE_LOG.setLevel(Level.WARNING);
         Class<? extends QuarkusApplication> application = RowlockApplication.class;
         Quarkus.run(application, Rowlock::ended, args);
+    }
+
+    /** The commands that {@link RowlockCommand} does not declare itself. */
+    static List<Object> commands(Terminal terminal) {
+        List<Object> commands = new ArrayList<>(ClientCommands.all(terminal));
+        commands.add(new SqlCommand(terminal));
+        commands.add(new RebuildCommand());
+        commands.add(new RestoreCommand());
+        return commands;
     }
 
     /** The result of the steps before Quarkus. */

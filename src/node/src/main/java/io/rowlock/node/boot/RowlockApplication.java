@@ -227,6 +227,9 @@ public class RowlockApplication implements QuarkusApplication {
         @Override
         public void stop() {
             status.onStopping();
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Rowlock node " + launch.settings().nodeId() + " is stopping");
         }
     }
 }

@@ -1,10 +1,17 @@
 package io.rowlock.node.boot;
 
+import org.jspecify.annotations.Nullable;
+
 /** One startup step and its undo action for shutdown. Both block until they are done. */
 public interface Step {
 
     /** The step's name in the log. */
     String name();
+
+    /** Why {@link #start} is waiting, or null. Any thread. */
+    default @Nullable String waitReason() {
+        return null;
+    }
 
     /**
      * Runs the step. Throws {@link StartupException} for a problem that the operator can fix. A failed step leaves

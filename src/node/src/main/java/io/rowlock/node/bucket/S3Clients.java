@@ -35,7 +35,7 @@ final class S3Clients {
     private S3Clients() {}
 
     /** Blocks while the SDK looks for a region that the settings do not have. It looks for credentials at the first request. */
-    static S3Client create(BucketSettings settings) {
+    static S3Client create(BucketSettings settings, CredentialChain chain) {
         SSLSocketFactory sockets = new AbortableTlsSockets();
         S3ClientBuilder builder = S3Client.builder()
                 .defaultsMode(DefaultsMode.STANDARD)
@@ -62,6 +62,8 @@ final class S3Clients {
         if (settings.accessKey() != null && settings.secretKey() != null) {
             builder.credentialsProvider(StaticCredentialsProvider.create(
                     AwsBasicCredentials.create(settings.accessKey(), settings.secretKey())));
+        } else {
+            builder.credentialsProvider(chain);
         }
         return builder.build();
     }

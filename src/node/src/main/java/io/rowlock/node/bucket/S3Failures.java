@@ -3,6 +3,7 @@ package io.rowlock.node.bucket;
 import java.io.IOException;
 import java.util.Arrays;
 import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -25,34 +26,66 @@ final class S3Failures {
         return "";
     }
 
-    /** @param action such as "read KEY from" */
-    static IOException describe(String action, String location, SdkException failure, BucketSettings settings) {
+    /**
+     * @param action such as "read KEY from"
+     * @param credentials null if the settings have the keys
+     */
+    static IOException describe(
+            String action,
+            String location,
+            SdkException failure,
+            BucketSettings settings,
+            CredentialChain.@Nullable Choice credentials) {
         String start = "Cannot " + action + " " + location + ": ";
         if (failure instanceof AwsServiceException response) {
-            String code = codeOf(failure);
-            String status = ("HTTP " + response.statusCode() + " " + code).strip() + textOf(response, settings);
-            return new IOException(start + explain(response.statusCode(), code).formatted(status));
+            String keys = credentials == null
+                    ? SETTINGS + "access-key and secret-key"
+                    : "the credentials from " + credentials.source().label();
+            String skipped = credentials == null || credentials.skipped().isEmpty() || response.statusCode() != 403
+                    ? ""
+                    : ". The node uses " + keys + " until it restarts, because "
+                            + credentials.skipped().get(0);
+            return new IOException(start
+                    + explain(response.statusCode(), codeOf(failure)).formatted(statusOf(response, settings), keys)
+                    + skipped);
         }
         return new IOException(start + explainWithoutResponse(failure));
     }
 
-    /** A key from the credential chain is unknown here, so long runs of a key's characters are removed too. */
-    private static String textOf(AwsServiceException response, BucketSettings settings) {
-        String text =
-                codeOf(response).isEmpty() ? null : response.awsErrorDetails().errorMessage();
-        if (text == null || text.isBlank()) {
-            return "";
+    /** The server's response that has caused the failure, if any. */
+    static @Nullable AwsServiceException responseIn(@Nullable Throwable failure) {
+        if (failure instanceof AwsServiceException response) {
+            return response;
         }
+        return failure == null ? null : responseIn(failure.getCause());
+    }
+
+    /** The innermost cause, or a failed TLS handshake on the way to it. */
+    static Throwable rootOf(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null || failure instanceof SSLHandshakeException ? failure : rootOf(cause);
+    }
+
+    static String statusOf(AwsServiceException response, BucketSettings settings) {
+        String code = codeOf(response);
+        String text = code.isEmpty() ? null : response.awsErrorDetails().errorMessage();
+        return ("HTTP " + response.statusCode() + " " + code).strip()
+                + (text == null || text.isBlank() ? "" : ": " + redact(text, settings));
+    }
+
+    /** The credential chain's secrets are unknown here, so JSON web tokens and long runs of a key's characters are removed too. */
+    static String redact(String message, BucketSettings settings) {
+        String text = message;
         for (String key : Arrays.asList(settings.secretKey(), settings.accessKey())) {
             text = key == null ? text : text.replace(key, "***");
         }
-        text = text.replaceAll("[A-Z0-9]{20,}|[A-Za-z0-9+/=]{40,}", "***").replaceAll("\\p{C}", " ");
-        return ": " + text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX));
+        text = text.replaceAll("eyJ[\\w.-]+|[A-Z0-9]{20,}|[A-Za-z0-9+/=]{40,}", "***")
+                .replaceAll("\\p{C}", " ");
+        return text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX));
     }
 
-    /** Returns a format with a place for the status. A rejected upload may have no code. */
+    /** Returns a format with places for the status and the credentials. A rejected upload may have no code. */
     private static String explain(int status, String code) {
-        String keys = SETTINGS + "access-key and secret-key";
         if (status == 301 || status == 307 || code.equals("AuthorizationHeaderMalformed")) {
             return "the bucket is in another region (%s). Correct " + SETTINGS
                     + "region, or --from-region for the source of a restore";
@@ -63,11 +96,14 @@ final class S3Failures {
         if (code.equals("InvalidObjectState")) {
             return "the object is archived (%s). Restore it, and remove the lifecycle rule that archives objects";
         }
-        if (code.matches("InvalidAccessKeyId|SignatureDoesNotMatch|ExpiredToken|InvalidToken")) {
-            return "the server rejects the credentials (%s). Correct " + keys;
+        if (code.equals("ExpiredToken")) {
+            return "the credentials have expired (%s). Renew %s";
+        }
+        if (code.matches("InvalidAccessKeyId|SignatureDoesNotMatch|InvalidToken")) {
+            return "the server rejects the credentials (%s). Correct %s";
         }
         if (status == 401 || status == 403) {
-            return "access is denied (%s). Check that the bucket exists, check " + keys
+            return "access is denied (%s). Check that the bucket exists, check %s"
                     + ", and allow s3:GetObject, s3:PutObject, s3:DeleteObject and s3:ListBucket";
         }
         if (status == 404) {
@@ -84,17 +120,11 @@ final class S3Failures {
         if (message.startsWith("Unable to load region")) {
             return "the environment names no region. Set " + SETTINGS + "region";
         }
-        if (message.startsWith("Unable to load credentials")) {
-            return "the environment has no AWS credentials. Set " + SETTINGS + "access-key and secret-key";
-        }
         String network = "Check " + SETTINGS + "endpoint, the server and the network";
         if (failure instanceof ApiCallTimeoutException) {
             return "the request timed out. " + network;
         }
-        Throwable cause = failure;
-        while (cause.getCause() != null && !(cause instanceof SSLHandshakeException)) {
-            cause = cause.getCause();
-        }
+        Throwable cause = rootOf(failure);
         return cause + ". "
                 + (cause instanceof SSLHandshakeException
                         ? "Check the server's certificate, and that the JVM's trust store has its authority"

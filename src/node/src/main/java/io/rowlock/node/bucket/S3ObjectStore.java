@@ -12,11 +12,13 @@ import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -64,11 +66,21 @@ final class S3ObjectStore implements ObjectStore {
     /** MD5 takes as much CPU time as storing the records, so uploads of this size use CRC32C if the server can. */
     private static final int CRC_BYTES_MIN = 1 << 20;
 
+    private static final int COMPARED_BYTES = 4 << 20;
+
     /** An upload with CRC32C may also have failed because of an outage. */
     private static final Duration CRC_PAUSE = Duration.ofHours(1);
 
+    /** Some servers reject the header of a CRC32C, and some ignore it. */
+    private enum CrcUpload {
+        CONFIRMED,
+        UNCONFIRMED,
+        FAILED
+    }
+
     private final BucketSettings settings;
     private final BucketUrl.S3 url;
+    private final CredentialChain credentials;
     private final LongFunction<Duration> timeouts;
     private final Clock clock = new SystemClock();
     private final GrowingTimeout timeout = new GrowingTimeout(clock);
@@ -81,6 +93,7 @@ final class S3ObjectStore implements ObjectStore {
     S3ObjectStore(BucketSettings settings, BucketUrl.S3 url, LongFunction<Duration> timeouts) {
         this.settings = settings;
         this.url = url;
+        this.credentials = new CredentialChain(settings);
         this.timeouts = timeouts;
     }
 
@@ -95,16 +108,39 @@ final class S3ObjectStore implements ObjectStore {
     @Override
     public void put(String key, List<byte[]> parts) throws IOException {
         boolean triesCrc = clock.monotonicNanos() - nextCrcAttemptNanos >= 0 && sizeOf(parts) >= CRC_BYTES_MIN;
-        if (!triesCrc || !send("write " + key + " to", null, s3 -> putWithCrc(s3, key, parts))) {
+        if (!triesCrc) {
             putWithMd5(key, parts);
-            if (triesCrc) {
-                nextCrcAttemptNanos = clock.monotonicNanos() + CRC_PAUSE.toNanos();
+            return;
+        }
+        CrcUpload upload = send("write " + key + " to", null, s3 -> putWithCrc(s3, key, parts));
+        if (upload == CrcUpload.UNCONFIRMED) {
+            pauseCrc();
+            // The object exists, and the bucket may forbid a second upload.
+            if (!hasContent(key, parts)) {
+                putWithMd5(key, parts);
             }
+        } else if (upload == CrcUpload.FAILED) {
+            putWithMd5(key, parts);
+            pauseCrc();
         }
     }
 
-    /** Returns false unless the server confirms the checksum. Some servers reject its header, and some ignore it. */
-    private boolean putWithCrc(S3Client s3, String key, List<byte[]> parts) {
+    private void pauseCrc() {
+        nextCrcAttemptNanos = clock.monotonicNanos() + CRC_PAUSE.toNanos();
+    }
+
+    /** @throws NoSuchFileException if there is no such object */
+    private boolean hasContent(String key, List<byte[]> parts) throws IOException {
+        InputStream expected = concatenate(parts);
+        for (long position = 0; position <= sizeOf(parts); position += COMPARED_BYTES) {
+            if (!Arrays.equals(get(key, position, COMPARED_BYTES), expected.readNBytes(COMPARED_BYTES))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private CrcUpload putWithCrc(S3Client s3, String key, List<byte[]> parts) {
         CRC32C crc = new CRC32C();
         parts.forEach(crc::update);
         String checksum = Base64.getEncoder()
@@ -119,7 +155,9 @@ final class S3ObjectStore implements ObjectStore {
                 .overrideConfiguration(timeoutFor(sizeOf(parts)))
                 .build();
         try {
-            return checksum.equals(s3.putObject(request, bodyOf(parts)).checksumCRC32C());
+            return checksum.equals(s3.putObject(request, bodyOf(parts)).checksumCRC32C())
+                    ? CrcUpload.CONFIRMED
+                    : CrcUpload.UNCONFIRMED;
         } catch (ApiCallTimeoutException e) {
             throw e;
         } catch (SdkException e) {
@@ -127,7 +165,7 @@ final class S3ObjectStore implements ObjectStore {
                     System.Logger.Level.DEBUG,
                     "Repeating an upload with Content-MD5 after {0}",
                     e.getClass().getSimpleName());
-            return false;
+            return CrcUpload.FAILED;
         }
     }
 
@@ -139,26 +177,62 @@ final class S3ObjectStore implements ObjectStore {
         return RequestBody.fromContentProvider(() -> concatenate(parts), sizeOf(parts), "application/octet-stream");
     }
 
+    /** An earlier attempt may have stored the object and lost its response. A bucket that forbids overwrites then rejects all later ones. */
     private void putWithMd5(String key, List<byte[]> parts) throws IOException {
         String md5 = md5Of(parts);
-        send("write " + key + " to", null, s3 -> {
-            try {
-                return put(s3, key, parts, md5, false);
-            } catch (S3Exception e) {
-                if (!S3Failures.codeOf(e).isEmpty()) {
-                    throw e;
-                }
-                return putAgainForItsCause(s3, key, parts, md5, e);
-            } catch (SdkClientException e) {
-                if (String.valueOf(e.getMessage()).contains("Error writing request body")) {
-                    // The server has closed the connection, and its response is lost. A listing may fail for the same
-                    // reason.
-                    s3.listObjectsV2(list ->
-                            list.bucket(url.bucket()).prefix(url.prefix() + key).overrideConfiguration(timeoutFor(0)));
-                }
+        String action = "write " + key + " to";
+        Optional<SdkException> rejection = send(action, null, s3 -> putUnlessRejected(s3, key, parts, md5));
+        if (rejection.isEmpty()) {
+            return;
+        }
+        IOException failure = describe(action, rejection.get());
+        try {
+            if (hasContent(key, parts)) {
+                return;
+            }
+        } catch (IOException unread) {
+            failure.addSuppressed(unread);
+            throw failure;
+        }
+        throw new IOException(
+                failure.getMessage()
+                        + ". The object exists with other content. If the bucket forbids overwrites, allow them, or delete the object");
+    }
+
+    private Optional<SdkException> putUnlessRejected(S3Client s3, String key, List<byte[]> parts, String md5) {
+        try {
+            putWithCause(s3, key, parts, md5);
+            return Optional.empty();
+        } catch (SdkException e) {
+            if (e instanceof S3Exception response ? response.statusCode() < SERVER_ERROR : wasCutOff(e)) {
+                return Optional.of(e);
+            }
+            throw e;
+        }
+    }
+
+    private static boolean wasCutOff(SdkException failure) {
+        return String.valueOf(failure.getMessage()).contains("Error writing request body");
+    }
+
+    /** Sends a further request if the failure does not show its cause. */
+    private PutObjectResponse putWithCause(S3Client s3, String key, List<byte[]> parts, String md5) {
+        try {
+            return put(s3, key, parts, md5, false);
+        } catch (S3Exception e) {
+            if (!S3Failures.codeOf(e).isEmpty()) {
                 throw e;
             }
-        });
+            return putAgainForItsCause(s3, key, parts, md5, e);
+        } catch (SdkClientException e) {
+            if (wasCutOff(e)) {
+                // The server has closed the connection, and its response is lost. A listing may fail for the same
+                // reason.
+                s3.listObjectsV2(list ->
+                        list.bucket(url.bucket()).prefix(url.prefix() + key).overrideConfiguration(timeoutFor(0)));
+            }
+            throw e;
+        }
     }
 
     /** The JDK drops the body of a response to "Expect: 100-continue". Without that header, a server may close the connection instead. */
@@ -357,24 +431,34 @@ final class S3ObjectStore implements ObjectStore {
             if (e instanceof ApiCallTimeoutException) {
                 timeout.onEnd(start, limit);
             }
+            if (S3Failures.codeOf(e).equals("ExpiredToken")) {
+                credentials.discardCredentials();
+            }
             if (readKey != null && S3Failures.codeOf(e).equals(NO_SUCH_KEY)) {
                 throw new NoSuchFileException(readKey);
             }
-            throw S3Failures.describe(
-                    action,
-                    location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()),
-                    e,
-                    settings);
+            throw describe(action, e);
+        } catch (CredentialChain.UnavailableException e) {
+            throw new IOException("Cannot " + action + " " + location() + ": " + e.getMessage());
         } catch (RuntimeException e) {
             // The SDK also throws these, such as for a malformed profile file, or after it has been closed.
             throw new IOException("Cannot " + action + " " + location() + ": " + e, e);
         }
     }
 
+    private IOException describe(String action, SdkException failure) {
+        return S3Failures.describe(
+                action,
+                location() + (settings.endpoint() == null ? "" : " at " + settings.endpoint()),
+                failure,
+                settings,
+                credentials.choice());
+    }
+
     private S3Client client() throws IOException {
         synchronized (creation) {
             if (client == null && !closed) {
-                client = S3Clients.create(settings);
+                client = S3Clients.create(settings, credentials);
             }
             S3Client current = client;
             if (closed || current == null) {
@@ -398,6 +482,7 @@ final class S3ObjectStore implements ObjectStore {
         client = null;
         if (open != null) {
             open.close();
+            credentials.close();
         }
     }
 }

@@ -272,7 +272,7 @@ public final class NodeKeys {
             "auto",
             oneOf(FailoverMode.class),
             "Whether a restart or failover of PostgreSQL can lose commits, so that the cluster waits for every node after it. auto trusts"
-                    + " restarts and synchronous standbys. lossless also trusts other promotions, as with replicated storage. lossy trusts none.");
+                    + " restarts and synchronous standbys. lossless also trusts replicated storage, but no asynchronous standby. lossy trusts none.");
     static final NodeKey<Boolean> HTTP_ENABLED = new NodeKey<>(
             HttpSettings.ENABLED,
             "true",

@@ -40,7 +40,7 @@ public final class SchemaCopier implements MetadataCopier {
 
     private static final String CONFLICT_ADVICE =
             " This registry has a conflicting schema. Remove " + LinkSettingNames.REGISTRY_URL
-                    + " from the link, and resolve the conflict as docs/deploy/migrating-schemas.md describes.";
+                    + " from the link, and resolve the conflict as docs/deploy/migrating-from-kafka.md#migrate-a-schema-registry describes.";
 
     private final SchemaRegistry registry;
     private final Supplier<MetadataImage> image;

@@ -84,6 +84,85 @@ class ClusterCommandTest {
     }
 
     @Test
+    void theReplicationFactorChangesUnderLoadAndResumesAfterAnInterrupt() throws IOException {
+        String topic = cluster.create(4, List.of(1), Map.of()).name();
+        String raise = "topic alter " + topic + " --replication-factor 3 -c min.insync.replicas=2";
+        try (Traffic traffic = new Traffic(bootstrap(), topic)) {
+            traffic.awaitMore(400);
+            assertThat(command()
+                            .start("topic alter " + topic + " -r 5")
+                            .expect(1)
+                            .err())
+                    .contains("only the nodes [1, 2, 3, 4]");
+            assertThat(command().run(raise + " --dry-run").out()).hasLineCount(5);
+            assertThat(replicasOf(topic)).containsOnly("[1]");
+
+            command().run("cluster config -c balancer.throttled.rate=1");
+            CommandRun first = command().start(raise);
+            Wait.await("the progress note").until(() -> first.err().contains("4 partitions and"));
+            assertThat(first.interrupt().err()).contains("Started moves continue");
+            assertThat(describe().json().getInt("throttle")).isEqualTo(1);
+            traffic.awaitMore(50);
+
+            command()
+                    .run(
+                            "cluster config --delete-config balancer.throttled.rate --delete-config reassignment.throttled.rate");
+            command().run(raise);
+            assertThat(command().run("topic describe --json " + topic).column("partitions", "isr"))
+                    .allMatch(isr -> isr.matches("\\[\\d,\\d,\\d]"));
+            assertThat(describe().json().isNull("throttle")).isTrue();
+            assertThat(describe().column("nodes", "replicas").subList(1, 4)).containsOnly("2", "3");
+
+            String lower = "topic alter " + topic + " -r 1";
+            assertThat(command().start(lower + " --yes").expect(1).err()).contains("min.insync.replicas=2");
+            assertThat(command()
+                            .start(lower + " -c min.insync.replicas=1")
+                            .expect(2)
+                            .err())
+                    .contains("The loss of one disk", "--yes");
+            command().run("topic alter " + topic + " -r 2 --yes");
+            assertThat(replicasOf(topic)).allMatch(replicas -> replicas.matches("\\[1,\\d]"));
+            traffic.awaitMore(50);
+            traffic.assertEveryRecordOnce();
+        }
+    }
+
+    @Test
+    void aDeclarationChangesTheReplicationFactor() {
+        String yaml = """
+                apiVersion: kafka.strimzi.io/v1beta2
+                kind: KafkaTopic
+                metadata: {name: orders}
+                spec: {partitions: 2, replicas: %d}
+                """;
+        command().input(yaml.formatted(1)).run("apply -f - --yes");
+        command().input("kept").run("produce orders");
+
+        command().input(yaml.formatted(3)).run("apply -f - --yes");
+        assertThat(replicasOf("orders")).allMatch(replicas -> replicas.split(",", -1).length == 3);
+
+        assertThat(command()
+                        .input(yaml.formatted(5))
+                        .start("apply -f - --check")
+                        .expect(5)
+                        .err())
+                .contains("only the nodes");
+        assertThat(command()
+                        .input(yaml.formatted(2))
+                        .start("apply -f - --yes")
+                        .expect(1)
+                        .err())
+                .contains("--allow-data-loss");
+        command().input(yaml.formatted(2)).run("apply -f - --yes --allow-data-loss");
+        assertThat(replicasOf("orders")).allMatch(replicas -> replicas.split(",", -1).length == 2);
+        assertThat(command().run("consume orders -e").out()).isEqualTo("kept\n");
+    }
+
+    private List<String> replicasOf(String topic) {
+        return command().run("topic describe --json " + topic).column("partitions", "replicas");
+    }
+
+    @Test
     @LongTier
     void aRebalanceResumesAfterAnInterruptAndARestartAndLosesNoRecord() throws Exception {
         TopicInfo topic = cluster.create(8, List.of(1, 2), Map.of(OWN_REPLICAS, "0:1"));

@@ -201,6 +201,7 @@ class RecordCommandsTest extends OnOneNode {
     @CsvSource(delimiter = '|', textBlock = """
             {"value":1} trailing        | not JSON
             {"value":1},{"value":2}     | not one JSON object
+            [{"value":1},               | begins a JSON array
             {"id":1}                    | no field "value"
             {"valueBase64":"!"}         | base64
             {"value":"\\ud83d"}         | half of a surrogate pair

@@ -165,6 +165,43 @@ class TopicCommandTest extends OnOneNode {
     }
 
     @Test
+    void deletesAKeyInEveryPartitionThatHasIt() {
+        run("topic create people -p 3 -c cleanup.policy=compact");
+        command().input("42:old\n7:other").run("produce people -K : -p 0");
+        command().input("42:new\n42:newer").run("produce people -K : -p 2");
+
+        assertThat(run("topic delete-key people 42 --dry-run --json"))
+                .isEqualTo("[{\"partition\":0,\"values\":1},{\"partition\":2,\"values\":2}]\n");
+        assertThat(fail(2, "topic delete-key people 42")).contains("max.compaction.lag.ms", "--yes");
+        assertThat(fail(1, "topic delete-key people 43 --yes")).contains("No partition");
+        assertThat(fail(2, "topic delete-key people ! --base64")).contains("not Base64");
+        assertThat(run("consume people -e --json")).doesNotContain("\"value\":null");
+
+        run("topic delete-key people NDI= --base64 --yes");
+        assertThat(run("consume people -e --json").lines().filter(line -> line.contains("\"value\":null")))
+                .map(line -> line.replaceFirst(".*\"partition\":(\\d).*\"key\":\"(\\d+)\".*", "$1 $2"))
+                .containsExactlyInAnyOrder("0 42", "2 42");
+        run("topic create plain");
+        assertThat(fail(1, "topic delete-key plain 42 --yes")).contains("not compacted");
+    }
+
+    @Test
+    void aDryRunSaysWhatWouldBeLostAndChangesNothing() {
+        run("topic create rehearsed -c retention.ms=-1");
+        command().input("{\"value\":\"a\",\"timestamp\":1000}").run("produce rehearsed --from-json");
+        String before = run("topic describe rehearsed");
+
+        assertThat(command().run("topic delete rehearsed --dry-run").err()).contains("up to 1 record of rehearsed");
+        assertThat(command()
+                        .run("topic alter rehearsed -c retention.ms=1d -p 2 --dry-run")
+                        .err())
+                .contains("deletes about 1 record");
+        assertThat(fail(1, "topic alter rehearsed -c segment.bytes=5 --dry-run"))
+                .contains("segment.bytes");
+        assertThat(run("topic describe rehearsed")).isEqualTo(before);
+    }
+
+    @Test
     void aProtectedTopicKeepsItsRecords() {
         run("topic create guarded -c deletion.protection=true -c retention.ms=30d");
         command().input("kept").run("produce guarded");

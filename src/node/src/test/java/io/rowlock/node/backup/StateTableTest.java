@@ -14,8 +14,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,14 +74,36 @@ class StateTableTest {
         }
     }
 
+    /** An effect that several events have is described under the first of them, to which the others refer. */
     private static String section(ClusterEvent event) {
         MarkdownTable table = new MarkdownTable("state", "outcome", "details");
+        Map<ClusterEvent, List<String>> repeated = new EnumMap<>(ClusterEvent.class);
+        boolean hasRows = false;
         for (StateKind kind : StateKind.values()) {
             Effect effect = kind.after(event);
-            if (!effect.details().isEmpty()) {
-                table.row(kind.title(), effect.outcome().name().toLowerCase(Locale.ROOT), effect.details());
+            if (effect.details().isEmpty()) {
+                continue;
+            }
+            String outcome = effect.outcome().name().toLowerCase(Locale.ROOT);
+            ClusterEvent first = Collections.min(effect.events());
+            if (first == event) {
+                table.row(kind.title(), outcome, effect.details());
+                hasRows = true;
+            } else {
+                repeated.computeIfAbsent(first, any -> new ArrayList<>())
+                        .add("- " + kind.title() + ": " + outcome + "\n");
             }
         }
-        return "\n## " + event.title() + "\n\n" + table;
+        StringBuilder section = new StringBuilder("\n## " + event.title() + "\n");
+        if (hasRows) {
+            section.append("\n").append(table);
+        }
+        repeated.forEach((first, kinds) -> section.append("\nThe details under [%s](#%s) also apply to:\n\n%s"
+                .formatted(first.title(), anchor(first), String.join("", kinds))));
+        return section.toString();
+    }
+
+    private static String anchor(ClusterEvent event) {
+        return event.title().toLowerCase(Locale.ROOT).replace(' ', '-');
     }
 }

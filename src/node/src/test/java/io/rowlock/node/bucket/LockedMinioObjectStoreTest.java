@@ -14,8 +14,8 @@ class LockedMinioObjectStoreTest extends S3ServerContract {
     @Override
     S3Server start(Path directory) throws IOException {
         S3Server server = MinioServer.start(directory);
-        try (S3Client s3 =
-                S3Clients.create(settings(server.url(), server.endpoint(), S3Server.ACCESS_KEY, S3Server.SECRET_KEY))) {
+        BucketSettings access = settings(server.url(), server.endpoint(), S3Server.ACCESS_KEY, S3Server.SECRET_KEY);
+        try (S3Client s3 = S3Clients.create(access, new CredentialChain(access))) {
             Wait.await("MinIO serves")
                     .ignoreExceptions()
                     .until(() -> s3.listBuckets().buckets().isEmpty());

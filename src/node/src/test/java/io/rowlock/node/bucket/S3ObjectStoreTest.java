@@ -19,12 +19,14 @@ import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The requests of the S3 adapter, and its handling of responses that a healthy server does not send. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -305,7 +308,7 @@ class S3ObjectStoreTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"200, true, crc crc", "200, false, crc md5 md5", "400, false, crc md5 md5", "501, false, crc md5 md5"})
+    @CsvSource({"200, true, crc crc", "400, false, crc md5 md5", "501, false, crc md5 md5"})
     void aLargeUploadUsesMd5UnlessTheServerConfirmsItsCrc(int status, boolean confirms, String expected)
             throws IOException {
         String header = "x-amz-checksum-crc32c";
@@ -324,5 +327,67 @@ class S3ObjectStoreTest {
                 .containsExactly(expected.split(" "));
         assertThat(requests)
                 .allMatch(request -> "1048576".equals(request.headers().getFirst("Content-Length")));
+    }
+
+    @Test
+    void aBucketWithoutOverwritesThatConfirmsNoCrcReceivesEachObjectOnce() throws IOException {
+        forbidOverwrites(200, 403);
+
+        store.put("one", List.of(new byte[3 << 20]));
+        store.put("two", List.of(new byte[3 << 20]));
+
+        assertThat(requests)
+                .map(Request::line)
+                .containsExactly("PUT /bucket/prefix/one", "GET /bucket/prefix/one", "PUT /bucket/prefix/two");
+        assertThat(requests.get(2).headers()).containsKey("Content-MD5");
+    }
+
+    @Test
+    void anUnconfirmedUploadThatArrivedDamagedIsRepeatedWithMd5() throws IOException {
+        handler = exchange ->
+                respond(exchange, 200, exchange.getRequestMethod().equals("GET") ? "x".repeat(1 << 20) : "");
+
+        store.put("key", List.of(new byte[1 << 20]));
+
+        assertThat(requests)
+                .map(Request::line)
+                .containsExactly("PUT /bucket/prefix/key", "GET /bucket/prefix/key", "PUT /bucket/prefix/key");
+        assertThat(requests.get(2).headers()).containsKey("Content-MD5");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {403, 409, 412})
+    void aRejectedRetrySucceedsIfTheFirstAttemptHasStoredTheObject(int rejection) throws IOException {
+        forbidOverwrites(500, rejection);
+
+        store.put("key", parts("ab", "c"));
+
+        assertThat(requests)
+                .map(Request::line)
+                .containsExactly("PUT /bucket/prefix/key", "PUT /bucket/prefix/key", "GET /bucket/prefix/key");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ab", "abd", "abcd"})
+    void anObjectThatCannotBeReplacedIsNamedAsTheCause(String stored) throws IOException {
+        forbidOverwrites(200, 403);
+        store.put("key", parts(stored));
+
+        assertThatThrownBy(() -> store.put("key", parts("ab", "c")))
+                .hasMessageContainingAll("403", "exists with other content", "forbids overwrites");
+    }
+
+    private void forbidOverwrites(int firstStatus, int laterStatus) {
+        Map<URI, String> objects = new ConcurrentHashMap<>();
+        handler = exchange -> {
+            String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            if (exchange.getRequestMethod().equals("GET")) {
+                respond(exchange, 200, objects.getOrDefault(exchange.getRequestURI(), ""));
+            } else if (objects.putIfAbsent(exchange.getRequestURI(), body) == null) {
+                respond(exchange, firstStatus, "");
+            } else {
+                respond(exchange, laterStatus, error("ObjectExists"));
+            }
+        };
     }
 }

@@ -220,7 +220,7 @@ class SchemaCopierTest {
                 .extracting(LinkFinding::blocking, LinkFinding::subject)
                 .containsExactly(tuple(true, "subject orders"));
         assertThatThrownBy(this::copy)
-                .hasMessageContainingAll("id 1 was given to another schema", "migrating-schemas.md");
+                .hasMessageContainingAll("id 1 was given to another schema", "migrating-from-kafka.md");
         assertThat(target.get("/subjects")).doesNotContain("other");
     }
 

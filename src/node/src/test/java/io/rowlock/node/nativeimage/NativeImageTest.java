@@ -30,13 +30,13 @@ class NativeImageTest {
             A native build runs static initializers on the build machine, and stores their results in the executable.
             Move the value into an instance field, or compute it in a method. If it must be static, put it into a class
             of its own, and add that class to --initialize-at-run-time in META-INF/native-image/.../native-image.properties.
-            See docs/contributing/native-executable.md""";
+            See docs/contributing/testing.md#native-executable""";
 
     private static final String REGISTRATION_ADVICE = """
             A native executable has only the reflection data, services and resources that are registered.
             Add them to src/node/src/main/resources/META-INF/native-image/io.rowlock/rowlock-node/reachability-metadata.json,
             or annotate your class with @RegisterForReflection. If the test cannot tell what a call needs, pass a constant,
-            or register it and list the finding in NativeImageTest.ACCEPTED. See docs/contributing/native-executable.md""";
+            or register it and list the finding in NativeImageTest.ACCEPTED. See docs/contributing/testing.md#native-executable""";
 
     /** Findings of {@link DynamicUses} that need no change. Each is a regular expression. */
     private static final List<String> ACCEPTED = List.of(

@@ -10,10 +10,14 @@ import io.agroal.api.security.NamePrincipal;
 import io.agroal.api.security.SimplePassword;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import io.rowlock.sql.SourceSettings;
 import io.rowlock.store.database.ConnectionSettings.Configured;
 import io.rowlock.store.metadata.PostgresResource;
 import io.rowlock.store.metadata.TestDatabase;
 import jakarta.inject.Inject;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -217,6 +221,26 @@ class DatabaseCheckTest {
         AgroalDataSource good = pool(address, "");
         Pools pools = new Pools(good, pool(database("absent"), ""), good, good);
         assertThatThrownBy(() -> DatabaseCheck.run(pools)).hasMessageContainingAll("lease datasource", "absent");
+    }
+
+    @Test
+    void aHostThatIsDownDoesNotHideTheProblemOfAnother() throws Exception {
+        grantAll();
+        try (Socket notListening = new Socket()) {
+            notListening.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String down = "localhost:" + notListening.getLocalPort();
+            for (String hosts : List.of("//$1," + down, "//" + down + ",$1")) {
+                String url = database("absent").replaceFirst("//([^/]*)", hosts);
+                DatabaseProblem problem = problem(url);
+                assertThat(problem).hasMessageContainingAll("absent", down);
+                assertThat(problem.advice()).startsWith("Create the database");
+                assertThat(problem.isTemporary()).isTrue();
+                assertThatThrownBy(new SourceSettings(
+                                "shop", url + "?loginTimeout=120&connectTimeout=120", role, "secret", null)::connect)
+                        .hasMessageContainingAll("absent", down);
+                assertThat(problem(address.replaceFirst("//([^/]*)", hosts))).isNull();
+            }
+        }
     }
 
     @Test

@@ -13,8 +13,10 @@ import io.quarkus.test.junit.QuarkusTest;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.security.NodeSecurity;
+import io.rowlock.broker.cluster.store.AddPartitionsResult;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
+import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.PartitionProgress;
@@ -22,6 +24,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
@@ -42,10 +45,13 @@ import jakarta.inject.Inject;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -239,7 +245,13 @@ class ClusterPositionsTest extends ConsumeContract {
             assertThat(committed("other")).containsExactly(4L);
             Wait.result(metadata.deleteTopics(List.of(TOPIC)));
             assertThat(query("SELECT count(*) FROM rowlock.topic")).isEqualTo("0");
-            assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).containsExactly("other");
+            assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO)))
+                    .as("a group that would read a re-created topic")
+                    .isEmpty();
+            query("UPDATE rowlock.former_reader SET deleted_at = deleted_at - interval '31 days'");
+            Set<String> expired = new HashSet<>(Wait.result(groups.expireOffsets(held, Duration.ZERO)));
+            expired.addAll(Wait.result(groups.expireOffsets(held, Duration.ZERO)));
+            assertThat(expired).containsExactly("other");
             application.commit();
         }
         assertThat(committed("g")).isEmpty();
@@ -315,5 +327,53 @@ class ClusterPositionsTest extends ConsumeContract {
         Wait.result(metadata.deleteTopics(List.of(TOPIC)));
 
         assertThatThrownBy(() -> query("SELECT rowlock.drop_inbox('i')")).hasMessageContaining("deleted topic");
+    }
+
+    @Test
+    void aGroupWithOnlyPositionsGetsOneInAnAddedPartitionDespiteAnOpenTransaction() throws SQLException {
+        consume("6");
+        try (Connection open = begin()) {
+            consume(open, "7");
+            assertThat(addPartitions(1)).isInstanceOf(AddPartitionsResult.Added.class);
+            open.rollback();
+        }
+
+        assertThat(committed("g")).containsExactlyInAnyOrder(7L, 0L);
+    }
+
+    @Test
+    void addedPartitionsMayNeedOnlyALimitedNumberOfOffsets() {
+        int groupCount = 500;
+        commit(IntStream.range(0, groupCount)
+                .mapToObj(i -> offset(new OffsetKey("g" + i, TOPIC, 0), 1, false))
+                .toArray(OffsetCommit[]::new));
+        int most = NewPartitions.OFFSETS_MAX / groupCount;
+
+        assertThat(addPartitions(most + 1)).isEqualTo(new AddPartitionsResult.TooManyOffsets(groupCount));
+        assertThat(addPartitions(most)).isInstanceOf(AddPartitionsResult.Added.class);
+        assertThat(committed("g7")).hasSize(most + 1);
+    }
+
+    private AddPartitionsResult addPartitions(int count) {
+        return Wait.result(metadata.addPartitions(
+                        List.of(new NewPartitions(TOPIC, 2, Collections.nCopies(count, List.of(1))).withOffsets())))
+                .get(0);
+    }
+
+    @Test
+    void onlyTheLibrariesGroupsGetOffsetsInARecreatedTopic() {
+        commit(
+                offset(new OffsetKey("stock", TOPIC, 0), 5, false),
+                new OffsetCommit(KEY, 5, -1, LibraryOffsets.KEEP, null));
+        Wait.result(metadata.deleteTopics(List.of(TOPIC)));
+        assertThat(Wait.result(groups.expireOffsets(held, Duration.ZERO))).containsExactly("stock");
+
+        Wait.result(metadata.createTopics(
+                List.of(new NewTopic(UUID.randomUUID(), "t", false, List.of(List.of(1)), Map.of()))));
+
+        assertThat(
+                        query(
+                                "SELECT string_agg(concat_ws(' ', group_id, committed_offset, metadata), ',') FROM rowlock.v_committed_offsets"))
+                .isEqualTo("g 0 rowlock-keep");
     }
 }

@@ -85,6 +85,17 @@ class PostgresLeadershipTest extends BalancerContract {
     }
 
     @Test
+    void everyTableStaysWritableInAPublication() throws SQLException {
+        try (Connection connection = dataSource.getConnection()) {
+            assertThat(new Sql(connection).list("""
+                    SELECT relname FROM pg_class AS c
+                    WHERE relnamespace = 'rowlock'::regnamespace AND relkind = 'r' AND relpersistence = 'p' AND relreplident <> 'f'
+                      AND pg_get_replica_identity_index(c.oid) IS NULL
+                    """, row -> row.getString(1))).isEmpty();
+        }
+    }
+
+    @Test
     void noViewLetsACallersConditionSeeOtherEntries() throws SQLException {
         try (Connection connection = dataSource.getConnection()) {
             assertThat(new Sql(connection).list("""

@@ -26,7 +26,7 @@ public final class TestDatabase {
                         + " rowlock.partition_retention, rowlock.refusal, rowlock.silence, rowlock.deposition,"
                         + " rowlock.recovering_partition, rowlock.replica_report, rowlock.searched_node, rowlock.displaced_replica,"
                         + " rowlock.consumer_position, rowlock.position_reset, rowlock.unclean_election,"
-                        + " rowlock.deleted_topic, rowlock.deleted_offset,"
+                        + " rowlock.deleted_topic, rowlock.deleted_offset, rowlock.former_reader, rowlock.consumer_status,"
                         + " rowlock.producer_transaction, rowlock.pending_offset, rowlock.abort_request, rowlock.entry,"
                         + " rowlock.share_partition, rowlock.link_report,"
                         + " rowlock.transaction_writer, rowlock.restored_producer, rowlock.restored_transaction",

@@ -2,6 +2,7 @@ package io.rowlock.admin;
 
 import io.rowlock.client.wire.AdminRequest;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.rowlock.protocol.message.PreviewConfigsRequest;
 import java.util.List;
@@ -14,6 +15,8 @@ public final class Configs {
 
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
+    private static final byte LOGGERS = 8;
+    private static final byte CLIENT_METRICS = 16;
     private static final byte GROUP = 32;
 
     /** The operations of IncrementalAlterConfigs. */
@@ -63,6 +66,20 @@ public final class Configs {
         return new Configs(session, BROKER, Integer.toString(node), "the settings of node " + node);
     }
 
+    /** The log levels of a node, by logger. */
+    public static Configs ofLoggers(AdminSession session, int node) {
+        return new Configs(session, LOGGERS, Integer.toString(node), "the log levels of node " + node);
+    }
+
+    public static Configs ofClientMetrics(AdminSession session, String subscription) {
+        return new Configs(session, CLIENT_METRICS, subscription, "the subscription " + subscription);
+    }
+
+    /** Names the settings in a message. */
+    public String subject() {
+        return subject;
+    }
+
     public List<DescribeConfigsResourceResult> describe() {
         return call(AdminRequest.describeConfigs(type, name), "describe " + subject);
     }
@@ -80,9 +97,17 @@ public final class Configs {
         call(AdminRequest.alterConfigs(type, name, changes), "change " + subject);
     }
 
+    /** Fails as {@link #alter} would, and changes nothing. */
+    public void validate(List<AlterableConfig> changes) {
+        var request = AdminRequest.alterConfigs(type, name, changes);
+        ((IncrementalAlterConfigsRequest) request.message()).setValidateOnly(true);
+        call(request, "change " + subject);
+    }
+
     /** Counts the records that the changes would delete. Each must set or delete a value. */
     public DeletionPreview preview(List<AlterableConfig> changes) {
-        return changes.stream().anyMatch(each -> DeletionPreview.canDelete(each.name()))
+        return (type == TOPIC || type == BROKER)
+                        && changes.stream().anyMatch(each -> DeletionPreview.canDelete(each.name()))
                 ? checkAndPreview(changes)
                 : new DeletionPreview(0, 0, 0, true);
     }
@@ -107,7 +132,7 @@ public final class Configs {
     }
 
     private <T> T call(AdminRequest<T> request, String action) {
-        return type == BROKER && !name.isEmpty()
+        return (type == BROKER || type == LOGGERS) && !name.isEmpty()
                 ? session.send(Integer.parseInt(name), request, action)
                 : session.call(request, action);
     }

@@ -1,6 +1,7 @@
 package io.rowlock.admin;
 
 import io.rowlock.client.TopicPartition;
+import io.rowlock.planner.Move;
 import io.rowlock.protocol.message.DescribeLogDirsRequest;
 import io.rowlock.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
 import io.rowlock.protocol.message.DescribeLogDirsResponse;
@@ -53,6 +54,18 @@ public final class LogSizes {
 
     public Set<String> topics() {
         return sizes.keySet().stream().map(TopicPartition::topic).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the bytes that the move's new replicas still lack. */
+    public long bytesLeft(Move<TopicPartition> move) {
+        Map<Integer, Long> known = of(move.partition());
+        long size = move.from().stream()
+                .mapToLong(node -> known.getOrDefault(node, 0L))
+                .max()
+                .orElse(0);
+        return move.added().stream()
+                .mapToLong(node -> Math.max(0, size - known.getOrDefault(node, 0L)))
+                .sum();
     }
 
     /** Returns the known sizes by node. */

@@ -190,7 +190,7 @@ class ApicurioSerdesTest {
     }
 
     private <T> Serde<T> configured(Serde<T> serde, String... settings) {
-        Map<String, String> config = new HashMap<>(Map.of("apicurio.registry.url", node.url()));
+        Map<String, String> config = new HashMap<>(Map.of("apicurio.registry.url", node.url() + "/apis/registry/v3"));
         for (String setting : settings) {
             String[] parts = setting.split("=", 2);
             config.put("apicurio.registry." + parts[0], parts[1]);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * accepted, rejected with its invalid records (KIP-467), or recompressed with the topic's codec. Immutable and
  * thread-safe.
  *
+ * <p>The max timestamp in a header cannot always be trusted. Some clients, such as Sarama, have sent -1.
+ *
  * @param maxBatchBytes the topic's {@code max.message.bytes}, which also applies to a rewritten batch
  * @param keyRequired whether every record needs a key, as in a compacted topic
  * @param compression the topic's {@code compression.type}, or null to retain the producer's codec

@@ -3,6 +3,7 @@ package io.rowlock.store.coordinator;
 import io.agroal.api.AgroalDataSource;
 import io.agroal.api.AgroalDataSource.FlushMode;
 import io.quarkus.agroal.DataSource;
+import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -22,6 +23,7 @@ import io.rowlock.broker.coordinator.store.slot.SlotHolder;
 import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.store.consumer.PostgresConsumerStore;
 import io.rowlock.store.group.EpochGroupRows;
 import io.rowlock.store.group.GroupRows;
 import io.rowlock.store.group.GroupUpsert;
@@ -97,6 +99,11 @@ public class PostgresCoordinatorStore implements CoordinatorStore {
     @Override
     public ShareStateStore shares() {
         return new PostgresShareStateStore(source, writer, others);
+    }
+
+    @Override
+    public ConsumerStore consumers() {
+        return new PostgresConsumerStore(source, others);
     }
 
     @Override

@@ -5,8 +5,11 @@ import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.async.OutageLogger;
+import io.rowlock.sql.JdbcHosts;
 import jakarta.inject.Singleton;
 import java.sql.SQLException;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +29,8 @@ public final class ConnectionProbe {
     private final AgroalDataSource pool;
     private final Failover failover;
     private final OutageLogger logins = new OutageLogger(new SystemClock(), LOG, "A new login to PostgreSQL");
+    private final OutageLogger allHosts =
+            new OutageLogger(new SystemClock(), LOG, "Connecting to a host of PostgreSQL");
 
     public ConnectionProbe(Pools pools, Failover failover) {
         this.pool = Objects.requireNonNull(pools.all().get(Pool.LEASE));
@@ -34,17 +39,15 @@ public final class ConnectionProbe {
 
     /** Blocks. Only a shutdown closes the node's connections: it must keep them if the server grants no new ones. One thread calls it. */
     public void check() {
-        JdbcUrl url = new JdbcUrl(DirectConnections.factoryOf(pool).jdbcUrl());
-        Optional<SQLException> failure = connect(url.text());
+        String url = DirectConnections.factoryOf(pool).jdbcUrl();
+        Optional<SQLException> failure = connect(url);
         if (failure.isEmpty()) {
             logins.succeeded();
+            allHosts.succeeded();
             return;
         }
-        // With several hosts, the driver reports only the failure of the last one.
-        List<String> servers = url.forEachHost();
-        List<SQLException> failures = servers.size() == 1
-                ? List.of(failure.get())
-                : servers.stream().flatMap(server -> connect(server).stream()).toList();
+        Map<String, String> hosts = JdbcHosts.split(url);
+        Collection<SQLException> failures = hosts.size() == 1 ? List.of(failure.get()) : connectToEach(hosts);
         failures.stream()
                 .filter(DatabaseProblem::isRejectedLogin)
                 .findFirst()
@@ -67,6 +70,15 @@ public final class ConnectionProbe {
     /** Any thread. */
     public void report(AlertSink alerts) {
         alerts.report(AlertKind.DATABASE_LOGIN_FAILING, logins);
+    }
+
+    private Collection<SQLException> connectToEach(Map<String, String> hosts) {
+        Map<String, SQLException> failures = new LinkedHashMap<>();
+        hosts.forEach((host, url) -> connect(url).ifPresent(failure -> failures.put(host, failure)));
+        if (failures.size() == hosts.size()) {
+            allHosts.failed(JdbcHosts.combine(failures));
+        }
+        return failures.values();
     }
 
     private Optional<SQLException> connect(String url) {

@@ -63,6 +63,7 @@ public final class DatabaseCheck {
                     EndpointCheck.run(source);
                 }
                 try (Connection connection = source.getConnection()) {
+                    EndpointCheck.requireWritable(connection);
                     checkTimeouts(pool, connection, warnings);
                     if (pool == Pool.METADATA) {
                         checkPrivileges(connection);

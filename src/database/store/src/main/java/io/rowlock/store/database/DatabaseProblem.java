@@ -7,10 +7,13 @@ import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +77,21 @@ public final class DatabaseProblem extends Exception {
                     + " that any pooler has free server connections. rowlock.database.start-timeout sets how long the node waits.";
         }
         return new DatabaseProblem(reason, advice, true, failure);
+    }
+
+    /** Names the problem of each host. Waiting may help if it may for one of them, which could be the primary. */
+    static DatabaseProblem ofHosts(Map<String, DatabaseProblem> byHost) {
+        return new DatabaseProblem(
+                byHost.entrySet().stream()
+                        .map(each -> each.getKey() + ": " + each.getValue().getMessage())
+                        .collect(Collectors.joining(" ")),
+                byHost.values().stream()
+                        .sorted(Comparator.comparing(DatabaseProblem::isTemporary))
+                        .map(DatabaseProblem::advice)
+                        .distinct()
+                        .collect(Collectors.joining(" ")),
+                byHost.values().stream().anyMatch(DatabaseProblem::isTemporary),
+                null);
     }
 
     /** Returns null if the failure may end by itself. */

@@ -1,8 +1,10 @@
 package io.rowlock.store.database;
 
 import io.agroal.api.AgroalDataSource;
+import io.rowlock.sql.JdbcHosts;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
@@ -21,13 +23,42 @@ final class EndpointCheck {
     private EndpointCheck() {}
 
     static void run(AgroalDataSource pool) throws SQLException, DatabaseProblem {
-        if (Driver.parseURL(DirectConnections.factoryOf(pool).jdbcUrl(), null) == null) {
+        String url = DirectConnections.factoryOf(pool).jdbcUrl();
+        if (Driver.parseURL(url, null) == null) {
             throw DatabaseProblem.permanent(
                     "The driver cannot parse the URL.",
                     "Write quarkus.datasource.jdbc.url as jdbc:postgresql://host:5432/database, and percent-encode"
                             + " special characters in parameters such as password.");
         }
-        try (AgroalDataSource source = DirectConnections.derive(pool, Map.of("prepareThreshold", "0"), "");
+        Map<String, String> hosts = JdbcHosts.split(url);
+        if (hosts.size() == 1) {
+            check(pool, url);
+        } else {
+            checkAny(pool, hosts);
+        }
+    }
+
+    /** Checks the first host that is not down or read-only, and does not reject the login. The driver chooses in the same way. */
+    private static void checkAny(AgroalDataSource pool, Map<String, String> hosts) throws DatabaseProblem {
+        Map<String, DatabaseProblem> problems = new LinkedHashMap<>();
+        for (Map.Entry<String, String> host : hosts.entrySet()) {
+            try {
+                check(pool, host.getValue());
+                return;
+            } catch (SQLException e) {
+                problems.put(host.getKey(), DatabaseProblem.of(e));
+            } catch (DatabaseProblem e) {
+                if (!e.isTemporary()) {
+                    throw e;
+                }
+                problems.put(host.getKey(), e);
+            }
+        }
+        throw DatabaseProblem.ofHosts(problems);
+    }
+
+    private static void check(AgroalDataSource pool, String url) throws SQLException, DatabaseProblem {
+        try (AgroalDataSource source = DirectConnections.derive(pool, url, Map.of("prepareThreshold", "0"), "");
                 Connection connection = source.getConnection()) {
             requireVersion(connection.getMetaData().getDatabaseMajorVersion());
             requireWritable(connection);
@@ -38,7 +69,7 @@ final class EndpointCheck {
             }
         } catch (SQLException e) {
             if (String.valueOf(e.getMessage()).contains("targetServerType")) {
-                explainRejectedServer(pool, e);
+                explainRejectedServer(pool, url, e);
             }
             throw e;
         }
@@ -52,7 +83,7 @@ final class EndpointCheck {
     }
 
     /** Rowlock never overrides {@code default_transaction_read_only}: operators use it to fence a former primary. */
-    private static void requireWritable(Connection connection) throws SQLException, DatabaseProblem {
+    static void requireWritable(Connection connection) throws SQLException, DatabaseProblem {
         if (CatalogQueries.setting(connection, "transaction_read_only").equals("off")) {
             return;
         }
@@ -70,9 +101,9 @@ final class EndpointCheck {
     }
 
     /** The driver does not say why it rejected a server. */
-    private static void explainRejectedServer(AgroalDataSource pool, SQLException rejection)
+    private static void explainRejectedServer(AgroalDataSource pool, String url, SQLException rejection)
             throws SQLException, DatabaseProblem {
-        try (AgroalDataSource source = DirectConnections.derive(pool, Map.of("targetServerType", "any"), "");
+        try (AgroalDataSource source = DirectConnections.derive(pool, url, Map.of("targetServerType", "any"), "");
                 Connection connection = source.getConnection()) {
             requireWritable(connection);
         }

@@ -3,17 +3,11 @@ package io.rowlock.store.database;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A JDBC URL with editable parameters. The driver prefers a URL parameter to a property of the same name. */
 final class JdbcUrl {
-
-    private static final Pattern HOSTS = Pattern.compile("([^/?]*//)([^/?]*)(.*)");
 
     private final String address;
 
@@ -46,16 +40,6 @@ final class JdbcUrl {
 
     void remove(String name) {
         parameters.remove(name);
-    }
-
-    /** The URL once for each of its hosts, with only that host. */
-    List<String> forEachHost() {
-        Matcher parts = HOSTS.matcher(text());
-        return parts.matches()
-                ? Stream.of(parts.group(2).split(",", -1))
-                        .map(host -> parts.group(1) + host + parts.group(3))
-                        .toList()
-                : List.of(text());
     }
 
     /** The whole URL, with any password in it. */

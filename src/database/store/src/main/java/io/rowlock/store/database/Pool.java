@@ -63,11 +63,6 @@ public enum Pool {
         return Duration.ofSeconds(this == METADATA || this == COORDINATOR ? socketSeconds : loginSeconds);
     }
 
-    /** Zero keeps an idle connection. An election must not wait for all nodes to connect. */
-    Duration idleRemovalInterval() {
-        return this == COORDINATOR ? Duration.ofSeconds(10) : Duration.ZERO;
-    }
-
     Map<String, String> driverDefaults() {
         return Map.of(
                 "ApplicationName",

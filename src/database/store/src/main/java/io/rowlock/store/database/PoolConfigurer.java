@@ -71,9 +71,10 @@ class PoolConfigurer extends PostgreSQLAgroalConnectionConfigurer {
         ConnectionSettings settings =
                 new ConnectionSettings(pool, shared(), new Configured(own.jdbcUrl(), properties, own.initialSql()));
         settings.warnings().forEach(this::warnOnce);
+        String nodeId = config.getOptionalValue("rowlock.node-id", String.class).orElse("");
         AgroalConnectionFactoryConfigurationSupplier factory = DirectConnections.withLoginOf(own)
                 .jdbcUrl(settings.url())
-                .initialSql(settings.initialSql())
+                .initialSql(settings.initialSql() + "; " + SessionSql.identify(nodeId))
                 // Otherwise the pool resets a returned connection to the level that it had before the initial SQL.
                 .jdbcTransactionIsolation(TransactionIsolation.READ_COMMITTED);
         if (pool == Pool.METADATA || own.credentials().isEmpty()) {
@@ -89,7 +90,8 @@ class PoolConfigurer extends PostgreSQLAgroalConnectionConfigurer {
             poolConfig.acquisitionTimeout(pool.acquisitionTimeout());
         }
         if (!isSet(pool, "jdbc.idle-removal-interval")) {
-            poolConfig.reapTimeout(pool.idleRemovalInterval());
+            // Another application could take the place of a closed connection.
+            poolConfig.reapTimeout(Duration.ZERO);
         }
         if (!isSet(pool, "jdbc.max-size") && pool != Pool.ANNOUNCEMENTS) {
             int minSize = config.getValue(pool.key("jdbc.min-size"), Integer.class);

@@ -52,7 +52,6 @@ public final class Pools {
             AgroalConnectionFactoryConfigurationSupplier factory = source.connectionPoolConfiguration()
                     .maxSize(Pool.SIZE)
                     .acquisitionTimeout(pool.acquisitionTimeout())
-                    .reapTimeout(pool.idleRemovalInterval())
                     .exceptionSorter(new PostgreSQLExceptionSorter())
                     .connectionFactoryConfiguration()
                     .jdbcUrl(settings.url())

@@ -68,6 +68,11 @@ final class SessionSql {
         return String.join("; ", statements);
     }
 
+    /** Names the session's node, which has its own lock while it waits for the standby. */
+    static String identify(String nodeId) {
+        return set("rowlock.node_id", nodeId);
+    }
+
     private static String set(String name, String value) {
         return "SET " + name + " = '" + value.replace("'", "''") + "'";
     }

@@ -65,6 +65,7 @@ public final class GroupRows {
               AND NOT EXISTS (SELECT 1 FROM rowlock.v_positions AS p WHERE p.group_id = g.group_id OFFSET 0)
               AND NOT EXISTS (SELECT 1 FROM rowlock.pending_offset AS p WHERE p.group_id = g.group_id)
               AND NOT EXISTS (SELECT 1 FROM rowlock.deleted_offset AS d WHERE d.group_id = g.group_id)
+              AND NOT EXISTS (SELECT 1 FROM rowlock.former_reader AS r WHERE r.group_id = g.group_id)
             """;
     private static final String FIND_UNUSED = "SELECT g.group_id " + UNUSED_GROUPS + "LIMIT 1";
     private static final String DELETE_UNUSED = "DELETE " + UNUSED_GROUPS + "RETURNING g.group_id";

@@ -2,6 +2,7 @@ package io.rowlock.store.group;
 
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.slot.StoredText;
@@ -66,8 +67,12 @@ public final class OffsetRows {
      *
      * <p>It also keeps an offset whose partition has a pending one. After an abort, the group would otherwise have no
      * offset. After a commit, the pending offset could replace one that was accepted later.
+     *
+     * <p>One offset of {@link LibraryOffsets} keeps all of its group and topic, because a quiet partition may have an older commit.
+     * The groups that a topic's retention waits for keep their offsets in it.
      */
-    private static final String EXPIRE = SlotRows.OWNED + """
+    private static final String EXPIRE =
+            SlotRows.OWNED + """
             , expired AS MATERIALIZED (
                 SELECT o.group_id, o.topic_id, o.partition_index
                 FROM owned
@@ -90,8 +95,17 @@ public final class OffsetRows {
                       WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index)
                         AND p.ordinary_reset_at < o.reset_at)
                   AND NOT EXISTS (
+                      SELECT FROM rowlock.committed_offset AS m
+                      WHERE (m.group_id, m.topic_id) = (o.group_id, o.topic_id) AND %s <> ''
+                          AND greatest(m.committed_at, g.phase_since) > statement_timestamp() - interval '%s days')
+                  AND NOT EXISTS (
                       SELECT FROM rowlock.pending_offset AS p
                       WHERE (p.group_id, p.topic_id, p.partition_index) = (o.group_id, o.topic_id, o.partition_index))
+                  AND NOT EXISTS (
+                      SELECT FROM rowlock.config AS c, unnest(string_to_array(c.value, ',')) AS named (name)
+                      WHERE (c.kind, c.name, c.key) = ('topic', t.name, 'retention.consumers')
+                        AND (named.name = o.group_id
+                            OR right(named.name, 1) = '*' AND starts_with(o.group_id, left(named.name, -1))))
                 LIMIT 10000
                 FOR UPDATE OF o SKIP LOCKED
             )
@@ -100,7 +114,7 @@ public final class OffsetRows {
             WHERE o.group_id = e.group_id
               AND o.topic_id = e.topic_id
               AND o.partition_index = e.partition_index
-            """;
+            """.formatted(FirstOffsetRows.MARK, LibraryOffsets.RETENTION_MIN.toDays());
 
     private OffsetRows() {}
 

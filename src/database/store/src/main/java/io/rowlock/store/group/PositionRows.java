@@ -17,7 +17,7 @@ import java.util.UUID;
 
 /**
  * The coordinator's SQL for the positions that {@code rowlock.consume} writes. An application may lock a position for hours, so no
- * statement here waits for that lock. See {@code docs/design/sql-positions.md}.
+ * statement here waits for that lock. See {@code docs/design/sql.md#positions}.
  */
 public final class PositionRows {
 
@@ -113,6 +113,7 @@ public final class PositionRows {
     /** Removes the rows of deleted positions and topics, except those that an application has locked, or that a restore may need. */
     public static int purge(Sql sql) {
         DeletedOffsetRows.purge(sql);
+        FirstOffsetRows.purge(sql);
         return sql.update(PURGE);
     }
 

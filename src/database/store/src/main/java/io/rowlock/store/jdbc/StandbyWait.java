@@ -4,17 +4,22 @@ import java.sql.SQLException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 
-/** Keeps a node from acting on a commit that the synchronous standby lacks. */
+/**
+ * Keeps a node from acting on a commit that the synchronous standby lacks.
+ *
+ * <p>A coordinator needs no such wait, because it commits a new slot epoch before it loads its state.
+ */
 public final class StandbyWait {
 
     /**
      * The row lock writes to the WAL, so its commit waits for the standby. It leaves no dead row, and blocks no writer. A waiting
      * session outlives its client, so the advisory lock makes retries time out instead of using up the server's connections.
+     * The lock is per node and datasource. The client's address cannot identify a node, because all have the same behind a pooler.
      */
     private static final String CONFIRM = """
             SELECT FROM rowlock.roll_call
             WHERE CASE WHEN current_setting('synchronous_standby_names') <> '' THEN pg_advisory_xact_lock(
-                1919907683, hashtext(concat(inet_client_addr(), current_setting('application_name')))) IS NOT NULL END
+                1919907683, hashtext(concat(current_setting('rowlock.node_id', true), '/', current_setting('application_name')))) IS NOT NULL END
             FOR KEY SHARE
             """;
 

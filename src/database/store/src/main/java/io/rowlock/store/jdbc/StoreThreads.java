@@ -70,6 +70,7 @@ public final class StoreThreads implements AutoCloseable {
                 } catch (Throwable failure) {
                     times.add(clock.monotonicNanos() - begun);
                     failures.increment();
+                    RecentSqlError.record(failure);
                     result.completeExceptionally(
                             StoreFailures.translate(failure, RecordingSocketFactory::withLastFailure));
                 }

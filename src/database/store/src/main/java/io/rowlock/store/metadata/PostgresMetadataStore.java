@@ -20,6 +20,7 @@ import io.rowlock.broker.cluster.store.WritePriority;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.store.database.SharedPool;
+import io.rowlock.store.jdbc.RecentSqlError;
 import io.rowlock.store.jdbc.Sql;
 import io.rowlock.store.jdbc.StandbyWait;
 import io.rowlock.store.jdbc.StoreFailures;
@@ -259,6 +260,11 @@ public class PostgresMetadataStore extends StateMachineStore {
     @Override
     public void report(AlertSink alerts) {
         rollbackGuard.report(alerts);
+    }
+
+    @Override
+    public @Nullable String recentError() {
+        return RecentSqlError.get();
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.store.group.DeletedOffsetRows;
+import io.rowlock.store.group.FirstOffsetRows;
 import io.rowlock.store.jdbc.Sql;
 import java.sql.Array;
 import java.sql.ResultSet;
@@ -277,5 +278,20 @@ final class PostgresReader implements MetadataReader {
         }
         return new ReplicaReport(
                 id, row.getInt(6), row.getInt(7), row.getLong(8), history[0].intValue(), history[1], epochEnds);
+    }
+
+    @Override
+    public Map<UUID, Integer> groupCounts(Collection<UUID> topicIds) {
+        return FirstOffsetRows.groupCounts(sql, topicIds);
+    }
+
+    @Override
+    public LostPeriod lostPeriod() {
+        return RestoredStateRows.lostPeriod(sql);
+    }
+
+    @Override
+    public List<String> groupsWithOffsets() {
+        return RestoredStateRows.groupsWithOffsets(sql);
     }
 }

@@ -30,6 +30,7 @@ import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.rules.StoredTopic;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.store.group.DeletedOffsetRows;
+import io.rowlock.store.group.FirstOffsetRows;
 import io.rowlock.store.group.SavedOffsetRows;
 import io.rowlock.store.jdbc.Sql;
 import java.util.Collection;
@@ -188,12 +189,23 @@ record PostgresWriter(Sql sql, MetadataTransaction tx, NodeTable nodeTable) impl
     @Override
     public void write(TopicsDeleted change) {
         DeletedOffsetRows.keep(sql, change.topicIds());
+        FirstOffsetRows.rememberReaders(sql, change.topicIds());
         sql.update(DELETE_TOPICS, Sql.column("uuid", change.topicIds()));
     }
 
     @Override
     public void write(MetadataChange.OffsetsRestored change) {
         SavedOffsetRows.write(sql, change.offsets());
+    }
+
+    @Override
+    public void write(MetadataChange.OffsetsExtended change) {
+        FirstOffsetRows.extend(sql, change.firstOffsets());
+    }
+
+    @Override
+    public void write(MetadataChange.OffsetsInherited change) {
+        FirstOffsetRows.inherit(sql, change.firstOffsets());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rowlock.store.metadata;
 import io.rowlock.broker.cluster.rollcall.Respondent;
 import io.rowlock.broker.cluster.rollcall.RollCall;
 import io.rowlock.broker.cluster.rollcall.RollCallCheck;
+import io.rowlock.broker.cluster.rules.DrainedNodes;
 import io.rowlock.broker.cluster.rules.RestoreRules;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.store.LastSeenMetadata;
@@ -27,8 +28,9 @@ record Reconciliation(Sql sql, StoreCheck check, LastSeenMetadata node) {
         if (respondent == null || !call.needs(respondent)) {
             return;
         }
-        RollCall next = (sawNoStandby ? call.afterAsynchronousCommits() : call)
+        RollCall answered = (sawNoStandby ? call.afterAsynchronousCommits() : call)
                 .answer(respondent, RollCallRows.members(sql), foundLoss);
+        RollCall next = DrainedNodes.excuse(answered, new PostgresReader(sql, null));
         if (next.endsInDoubt()) {
             TimelinePosition current = StoreCheck.read(sql, null, List.of()).current();
             ClusterLock.transact(
@@ -61,23 +63,18 @@ record Reconciliation(Sql sql, StoreCheck check, LastSeenMetadata node) {
         if (check.rollback().continues(seen)) {
             return false;
         }
-        String stateOf = sql.single(
-                "SELECT coalesce(state_of::text, 'an unknown time') FROM rowlock.former_history WHERE history_id = ?",
-                row -> row.getString(1),
-                check.current().timeline());
-        logRestore(seen, check.rollback(), stateOf);
+        logRestore(seen, check.rollback());
         return true;
     }
 
-    private static void logRestore(TimelinePosition seen, RollbackCheck check, String stateOf) {
+    private static void logRestore(TimelinePosition seen, RollbackCheck check) {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "PostgreSQL was restored to an older state: it has metadata version "
-                        + check.current().version() + " from "
-                        + stateOf + ", but this node has seen version " + seen.version()
+                        + check.current().version() + ", but this node has seen version " + seen.version()
                         + (check.lacksMark() ? " and later transactions" : "")
                         + ". Each partition has no leader until all of its replicas have reported their logs (see"
-                        + " rowlock.v_recovering). The logs keep their records. Offsets and outbox rows committed since that time may be lost,"
+                        + " rowlock.v_recovering). The logs keep their records. The latest offsets and outbox rows may be lost,"
                         + " so consumers may read some records again.");
     }
 }

@@ -5,7 +5,8 @@ import io.rowlock.sql.InstallScript;
 import io.rowlock.store.database.DirectConnections;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.stream.Collectors;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
@@ -62,7 +63,8 @@ public final class SchemaMigration {
     public void run() throws SQLException {
         try (Connection connection = limited.getConnection()) {
             precondition.check(connection);
-            if (MigrationHistory.isCurrent(connection, flyway.getConfiguration())) {
+            if (MigrationHistory.isCurrent(connection, flyway.getConfiguration())
+                    && !ClusterFunctions.areOutdated(connection)) {
                 return;
             }
         }
@@ -75,6 +77,11 @@ public final class SchemaMigration {
                     .ignoreMigrationPatterns("*:future")
                     .load()
                     .migrate();
+            if ("rowlock".equals(flyway.getConfiguration().getDefaultSchema())) {
+                try (Connection connection = unlimited.getConnection()) {
+                    ClusterFunctions.install(connection);
+                }
+            }
         }
     }
 
@@ -82,29 +89,36 @@ public final class SchemaMigration {
         return Flyway.configure(flyway.getConfiguration().getClassLoader())
                 .configuration(flyway.getConfiguration())
                 .dataSource(dataSource)
-                .placeholders(Stream.of(
-                                "outbox-1",
-                                "outbox-2",
-                                "outbox-3",
-                                "outbox-4",
-                                "position-rules-1",
-                                "position-rules-2",
-                                "schedule-1",
-                                "sink-1",
-                                "table-1",
-                                "columns-1",
-                                "outbox-5",
-                                "schedule-2",
-                                "sink-2",
-                                "table-2",
-                                "table-3",
-                                "position-3",
-                                "inbox-1",
-                                "inbox-2",
-                                "table-4")
-                        .collect(Collectors.toMap(name -> name, InstallScript::part)))
+                .placeholders(parts())
                 .lockRetryCount(-1)
                 .callbacks(announcement);
+    }
+
+    /** What the migrations insert. Like them, these files are never edited. */
+    private static Map<String, String> parts() {
+        Map<String, String> parts = new HashMap<>(Map.of("tables-3", InstallScript.part("tables/tables-3")));
+        Stream.of(
+                        "outbox-1",
+                        "outbox-2",
+                        "outbox-3",
+                        "outbox-4",
+                        "position-rules-1",
+                        "position-rules-2",
+                        "schedule-1",
+                        "sink-1",
+                        "table-1",
+                        "columns-1",
+                        "outbox-5",
+                        "schedule-2",
+                        "sink-2",
+                        "table-2",
+                        "table-3",
+                        "position-3",
+                        "inbox-1",
+                        "inbox-2",
+                        "table-4")
+                .forEach(name -> parts.put(name, InstallScript.part("/db/part/" + name)));
+        return parts;
     }
 
     /** Whether the migration failed only because of a lock timeout. */

@@ -87,6 +87,23 @@ class StoreFailuresTest {
     }
 
     @Test
+    void aFailureToConnectNamesEachHost() throws IOException {
+        try (Socket first = new Socket();
+                Socket second = new Socket()) {
+            first.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            second.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            String[] hosts = {"localhost:" + first.getLocalPort(), "localhost:" + second.getLocalPort()};
+            String url = "jdbc:postgresql://" + String.join(",", hosts) + "/none?socketFactory="
+                    + RecordingSocketFactory.class.getName();
+            SQLException refused =
+                    catchThrowableOfType(SQLException.class, () -> DriverManager.getConnection(url, "a", "b"));
+
+            assertThat(StoreFailures.translate(refused, RecordingSocketFactory::withLastFailure))
+                    .hasMessageContainingAll(hosts);
+        }
+    }
+
+    @Test
     void aBrokenConnectionNamesItsCause() {
         assertThat(translate(new SQLException("An I/O error occurred.", "08006", new IOException("Read timed out"))))
                 .hasMessage("PostgreSQL is unavailable: An I/O error occurred (Read timed out).");

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * over. Thread-safe.
  *
  * <p>It needs no lease of its own. The store commits a check only under this node's lease, and on top of the state that the check saw.
+ *
+ * <p>Nothing moves before the feature level is on, because nodes of an older release would fill a retiring node.
  */
 public final class Balancer {
 
@@ -65,12 +67,13 @@ public final class Balancer {
         this.membership = membership;
         this.resting = new RestingPartitions(node.clock());
         this.countedAtNanos = node.clock().monotonicNanos();
-        this.outage = new OutageLogger(node.clock(), LOG, "The balancer's check");
+        this.outage = new OutageLogger(node.clock(), LOG, "The balancer's check").periodic();
         this.checks = new PeriodicTask(
                 node.scheduler(),
                 this::pause,
                 () -> CompletableFuture.supplyAsync(this::check, node.planners())
-                        .thenCompose(stage -> stage),
+                        .thenCompose(stage -> stage)
+                        .thenRun(outage::succeeded),
                 outage::failed);
     }
 
@@ -184,7 +187,6 @@ public final class Balancer {
         return node.store()
                 .balance(membership.nodeId(), membership.brokerEpoch(), change)
                 .thenCompose(committed -> {
-                    outage.succeeded();
                     if (committed.result()) {
                         log(before, change);
                     }

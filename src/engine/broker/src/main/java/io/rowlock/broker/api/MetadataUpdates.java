@@ -47,9 +47,9 @@ public final class MetadataUpdates {
 
     private static <R> R failed(Throwable failure, BiFunction<ErrorCode, String, R> error) {
         Throwable cause = Stages.cause(failure);
-        if (cause instanceof MetadataUnavailableException) {
+        if (cause instanceof MetadataUnavailableException unavailable) {
             // Clients retry after this error.
-            return error.apply(ErrorCode.NOT_CONTROLLER, "The metadata store is unreachable. Try again.");
+            return error.apply(ErrorCode.NOT_CONTROLLER, unavailable.clientMessage());
         }
         LOG.log(System.Logger.Level.ERROR, "A metadata change failed", cause);
         return error.apply(ErrorCode.UNKNOWN_SERVER_ERROR, "The change failed. The node's log has the cause.");

@@ -14,4 +14,8 @@ public record BrokerPorts(
     public BrokerPorts(Clock clock, Scheduler scheduler, RandomSource random, LogLevels logLevels) {
         this(clock, scheduler, random, logLevels, RecordSchemas.NONE);
     }
+
+    public BrokerPorts withClock(Clock other) {
+        return new BrokerPorts(other, scheduler, random, logLevels, schemas);
+    }
 }

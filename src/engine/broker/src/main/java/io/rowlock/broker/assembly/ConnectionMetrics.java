@@ -1,6 +1,8 @@
 package io.rowlock.broker.assembly;
 
 import io.netty.util.internal.PlatformDependent;
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
@@ -38,6 +40,20 @@ public final class ConnectionMetrics {
     KafkaListener register(ListenerKind kind, KafkaListener listener) {
         listeners.computeIfAbsent(kind, any -> new CopyOnWriteArrayList<>()).add(listener);
         return listener;
+    }
+
+    /** Reports a node that closes each new connection of a client. */
+    public void report(AlertSink alerts, int connectionsMax) {
+        int open = listeners.getOrDefault(ListenerKind.CLIENT, List.of()).stream()
+                .mapToInt(KafkaListener::connections)
+                .sum();
+        if (open >= connectionsMax) {
+            alerts.report(
+                    AlertKind.CONNECTION_LIMIT,
+                    "",
+                    "The node rejects new clients, because it has " + open + " connections, and max.connections is "
+                            + connectionsMax + ".");
+        }
     }
 
     /** Wraps the reader pool, to measure each task's time from submission to completion. */

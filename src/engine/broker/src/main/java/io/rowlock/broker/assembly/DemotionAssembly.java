@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.demotion.DemotionChecks;
 import io.rowlock.broker.demotion.DemotionContext;
 import io.rowlock.broker.demotion.DiskProbe;
+import io.rowlock.broker.doctor.DiskAlerts;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.isr.IsrChangeLog;
@@ -54,6 +55,8 @@ public final class DemotionAssembly implements FeatureAssembly {
                 node.peers(),
                 node.settings(),
                 new DiskProbe(directory.disk(), directory.volumes(), probeThread, node.clock()),
+                node.partitionServices().diskReserve(),
+                node.partitionServices()::relieveFullDisks,
                 node.clock(),
                 node.scheduler()));
         checks = started;
@@ -111,6 +114,7 @@ public final class DemotionAssembly implements FeatureAssembly {
         DemotionChecks running = checks;
         if (running != null) {
             running.report(alerts);
+            DiskAlerts.report(node.id(), node.partitionServices().diskReserve(), node.partitions(), alerts);
         }
     }
 

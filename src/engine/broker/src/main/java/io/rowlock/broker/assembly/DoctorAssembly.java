@@ -4,9 +4,11 @@ import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.store.RollCallException;
 import io.rowlock.broker.doctor.DescribeProblemsHandler;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.acl.AclOperation;
@@ -14,10 +16,11 @@ import io.rowlock.protocol.message.AcknowledgeLossesRequest;
 import io.rowlock.protocol.message.AcknowledgeLossesResponse;
 import io.rowlock.protocol.message.DescribeProblemsRequest;
 import io.rowlock.protocol.message.DescribeProblemsResponse;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** The APIs of {@code rowlock doctor}. */
-public record DoctorAssembly(BrokerContext node, NodeStats stats) implements FeatureAssembly {
+public record DoctorAssembly(BrokerContext node, NodeStats stats, BrokerLease lease) implements FeatureAssembly {
 
     @Override
     public void serve(ApiRegistry apis) {
@@ -44,12 +47,23 @@ public record DoctorAssembly(BrokerContext node, NodeStats stats) implements Fea
                         ? new AcknowledgeLossesResponse()
                         : new AcknowledgeLossesResponse()
                                 .setErrorCode(ErrorCode.REQUEST_TIMED_OUT.code())
-                                .setErrorMessage("PostgreSQL is unavailable"));
+                                .setErrorMessage(
+                                        Stages.cause(failure) instanceof RollCallException rollCall
+                                                ? rollCall.clientMessage()
+                                                : "PostgreSQL is unavailable"));
     }
 
     @Override
     public void report(AlertSink alerts) {
         node.stores().metadata().report(alerts);
+        String error = node.stores().metadata().recentError();
+        if (error != null && !lease.leaseHeld().test(lease.brokerEpoch().getAsLong())) {
+            alerts.report(
+                    AlertKind.LEASE_LOST,
+                    "",
+                    "Node " + node.id() + " cannot renew its lease: check PostgreSQL.",
+                    List.of(AlertSink.Detail.ofError("Its latest error: " + error)));
+        }
         node.partitionServices().producerExpiry().report(alerts);
         if (node.config().durability() != Durability.FSYNC) {
             alerts.report(

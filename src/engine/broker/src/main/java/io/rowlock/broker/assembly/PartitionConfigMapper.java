@@ -56,7 +56,8 @@ final class PartitionConfigMapper {
                 compaction(settings),
                 LinkedTopic.of(topic.configs()),
                 LinkedTopic.isSealed(topic.configs()),
-                remote(settings, topic.configs()));
+                remote(settings, topic.configs()),
+                settings.retentionConsumers());
     }
 
     /** A linked topic evicts nothing, because its log start follows the source's. After a failback, it still serves what it had evicted. */

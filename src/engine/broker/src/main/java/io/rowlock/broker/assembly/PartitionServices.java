@@ -12,9 +12,11 @@ import io.rowlock.broker.config.CleanerValues;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.DamageReports;
 import io.rowlock.broker.partition.LogStartOffsetManager;
+import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionLogManager;
 import io.rowlock.broker.partition.PartitionOwner;
 import io.rowlock.broker.partition.PartitionSettings;
+import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.ReplicaEnvironment;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.cleaner.CleanerSettings;
@@ -25,6 +27,7 @@ import io.rowlock.broker.partition.maintenance.Checkpointer;
 import io.rowlock.broker.partition.maintenance.IsrShrinkTask;
 import io.rowlock.broker.partition.maintenance.ProducerExpiryTask;
 import io.rowlock.broker.partition.maintenance.RetentionTask;
+import io.rowlock.broker.partition.maintenance.TrimmedSegmentShrinker;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.reporting.DirectoryContents;
@@ -68,6 +71,7 @@ public final class PartitionServices {
     private final RetentionTask retention;
     private final LogLoadingProgress openingProgress;
     private final LogCleaner cleaner;
+    private final TrimmedSegmentShrinker shrinker;
 
     private final DamageReports damage = new DamageReports();
     private final ProgressReporter progressReporter;
@@ -114,6 +118,7 @@ public final class PartitionServices {
                         lease.brokerEpoch(),
                         () -> image.get().nodes().size(),
                         stores.leadership(),
+                        clock,
                         scheduler),
                 new ReplicaConditionReporter(
                         config.nodeId(), lease.brokerEpoch(), stores.leadership(), clock, scheduler),
@@ -121,10 +126,10 @@ public final class PartitionServices {
                 metrics,
                 new UnsyncedAckGate(directory, config.durability(), threads.disk()),
                 remote,
-                node -> Demotion.isDemoted(image.get(), node),
+                node -> Demotion.causeOf(image.get(), node),
                 damage);
         this.partitions = new ReplicaManager(environment, owners, logs, configMapper::partitionSettings);
-        this.checkpointer = new Checkpointer(partitions, logs, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
+        this.checkpointer = new Checkpointer(partitions, logs, clock, scheduler, threads.disk(), CHECKPOINT_INTERVAL);
         this.producerExpiry = new ProducerExpiryTask(
                 ProducerExpiryTask.expiryOf(partitions),
                 producers,
@@ -136,7 +141,6 @@ public final class PartitionServices {
                 partitions,
                 directory,
                 logStarts,
-                diskReserve,
                 clock,
                 scheduler,
                 threads.readers(),
@@ -151,6 +155,9 @@ public final class PartitionServices {
                 scheduler,
                 ports.random(),
                 threads.cleaners());
+        // Followers in the ISR may already have taken half of the reserve.
+        this.shrinker = new TrimmedSegmentShrinker(
+                partitions, cleaner, config.diskReserveBytes() / 8, clock, threads.cleaners());
         this.progressReporter = new ProgressReporter(partitions, store, clock, scheduler);
         this.recoveryReporter = new RecoveryReporter(
                 config.nodeId(), lease.brokerEpoch(), partitions, stores.leadership(), clock, scheduler);
@@ -171,6 +178,16 @@ public final class PartitionServices {
     /** Makes the leaders check their ISRs now, and resume what has waited for the lease. */
     void checkIsrs() {
         isrShrinkTask.checkNow();
+    }
+
+    /** Does without the usual intervals what helps a full disk, on this node or another. */
+    void relieveFullDisks() {
+        checkIsrs();
+        retention.makeRoom();
+        if (diskReserve.lacksSpace()) {
+            files.deleteNow();
+            shrinker.makeRoom();
+        }
     }
 
     public ReplicaManager partitions() {
@@ -253,6 +270,22 @@ public final class PartitionServices {
     }
 
     public void report(AlertSink alerts) {
+        List<Partition> offline = partitions
+                .all()
+                .filter(each -> each.view().status() == PartitionView.Status.OFFLINE)
+                .toList();
+        if (!offline.isEmpty()) {
+            Partition first = offline.get(0);
+            alerts.report(
+                    AlertKind.OFFLINE_REPLICAS,
+                    "",
+                    (offline.size() == 1 ? "1 replica has" : offline.size() + " replicas have")
+                            + " a failed disk or log.",
+                    List.of(new AlertSink.Detail(
+                            AlertSink.Right.DESCRIBE_TOPIC,
+                            first.key().topic(),
+                            "Partition " + first.key() + ": " + AlertSink.firstLine(first.offlineCause()) + ".")));
+        }
         cleaner.forEachFailure((key, reason) -> alerts.report(
                 AlertKind.COMPACTION_FAILING, key.topic(), "Cannot compact partition " + key + ": " + reason));
     }

@@ -10,6 +10,7 @@ import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.coordinator.store.group.GroupType;
 import io.rowlock.broker.group.GroupCoordinator;
 import io.rowlock.broker.group.share.ShareGroup;
+import io.rowlock.broker.lag.DroppedQueueRecords;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.share.SharePartitions;
 import io.rowlock.broker.share.deadletter.DeadLetterAppendService;
@@ -22,6 +23,7 @@ import java.util.concurrent.Executor;
 public final class ShareAssembly implements FeatureAssembly {
 
     private final DeadLetterWriter deadLetters;
+    private final DroppedQueueRecords dropped;
     private final BrokerContext node;
     private final GroupCoordinator groups;
     private final ShareApis shareApis;
@@ -42,10 +44,12 @@ public final class ShareAssembly implements FeatureAssembly {
                 node.peers(),
                 readers,
                 node.clock()));
+        this.dropped = new DroppedQueueRecords(node.access(), node.clock(), node.scheduler());
         this.shares = new SharePartitions(new SharePartitions.Environment(
                 node.partitions(),
                 node.stores().groups().shares(),
                 deadLetters,
+                dropped::add,
                 node::image,
                 node.settings(),
                 node.threads().owners().get(0),
@@ -68,6 +72,11 @@ public final class ShareAssembly implements FeatureAssembly {
     @Override
     public void read(MetricSink sink) {
         shareApis.read(sink);
+    }
+
+    @Override
+    public void stop() {
+        dropped.stop();
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.rowlock.broker.assembly;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.api.audit.AdminChanges;
 import io.rowlock.broker.api.authorization.TopicAuthorization;
 import io.rowlock.broker.api.metadata.DescribeTopicPartitionsHandler;
 import io.rowlock.broker.api.metadata.MetadataHandler;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.api.topics.AwaitedRestores;
 import io.rowlock.broker.api.topics.CreatePartitionsHandler;
 import io.rowlock.broker.api.topics.CreateTopicsHandler;
 import io.rowlock.broker.api.topics.DeleteTopicsHandler;
@@ -25,10 +27,12 @@ public final class TopicAssembly implements FeatureAssembly {
     private final TopicCreator creator;
     private final TopicDeleter.Deletion deletion;
     private final CreateTopicsHandler createTopics;
+    private final AwaitedRestores restores;
 
     public TopicAssembly(BrokerContext node, TopicDeleter.Deletion deletion) {
         this.deletion = deletion;
         this.node = node;
+        this.restores = new AwaitedRestores(node.clock());
         this.creator = node.newTopicCreator(node::served);
         this.createTopics = new CreateTopicsHandler(node::image, node.settings(), creator, node.clock(), node.random());
     }
@@ -37,7 +41,7 @@ public final class TopicAssembly implements FeatureAssembly {
     public AutoTopicCreation newAutoCreation() {
         TopicCreator background =
                 node.newTopicCreator((version, topics) -> node.metadata().awaitVersion(version));
-        return new AutoTopicCreation(node.staticSettings(), background, node.random());
+        return new AutoTopicCreation(node.staticSettings(), background, node.random(), restores);
     }
 
     CreateTopicsHandler createTopics() {
@@ -56,8 +60,9 @@ public final class TopicAssembly implements FeatureAssembly {
                 node::served,
                 node.clock(),
                 node.random(),
-                node.partitionServices().diskReserve()::lowSpaceMessage);
-        AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, node.random());
+                node.partitionServices().diskReserve()::lowSpaceMessage,
+                node.settings());
+        AutoTopicCreation autoCreation = new AutoTopicCreation(settings, creator, node.random(), restores);
         apis.serveDiscovery(
                 ApiKey.METADATA, AuthorizationRule.inHandler(), new MetadataHandler(image, node.id(), autoCreation));
         apis.serveAudited(
@@ -76,5 +81,10 @@ public final class TopicAssembly implements FeatureAssembly {
                 ApiKey.DESCRIBE_TOPIC_PARTITIONS,
                 AuthorizationRule.inHandler(),
                 new DescribeTopicPartitionsHandler(image, settings));
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        restores.report(node.image(), alerts);
     }
 }

@@ -31,7 +31,8 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
     private final BrokerContext node;
     private final @Nullable Parts parts;
 
-    public TopicRestoreAssembly(BrokerContext node, BackupAssembly backup, TopicService topics) {
+    public TopicRestoreAssembly(
+            BrokerContext node, BackupAssembly backup, TopicService topics, DeletionAssembly lastStep) {
         this.node = node;
         BackupAssembly.Parts bucket = backup.parts();
         this.parts = bucket == null
@@ -44,17 +45,18 @@ public final class TopicRestoreAssembly implements FeatureAssembly {
                                 bucket.manifests(),
                                 node.access(),
                                 topics,
-                                deletions(node, bucket)));
+                                deletions(node, bucket, lastStep)));
     }
 
-    private static TopicDeletions deletions(BrokerContext node, BackupAssembly.Parts bucket) {
-        return new TopicDeletions(bucket.bucket(), bucket.manifests(), node.access(), node.peers());
+    private static TopicDeletions deletions(
+            BrokerContext node, BackupAssembly.Parts bucket, DeletionAssembly lastStep) {
+        return new TopicDeletions(bucket.bucket(), bucket.manifests(), node.access(), node.peers(), lastStep::delete);
     }
 
     /** How this node deletes topics. */
-    public static TopicDeleter.Deletion deletion(BrokerContext node, BackupAssembly backup) {
+    public static TopicDeleter.Deletion deletion(BrokerContext node, BackupAssembly backup, DeletionAssembly lastStep) {
         BackupAssembly.Parts bucket = backup.parts();
-        return bucket == null ? node.stores().metadata()::deleteTopics : deletions(node, bucket)::delete;
+        return bucket == null ? lastStep::delete : deletions(node, bucket, lastStep)::delete;
     }
 
     @Override

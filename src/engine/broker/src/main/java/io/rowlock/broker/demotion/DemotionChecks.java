@@ -29,7 +29,10 @@ public final class DemotionChecks {
         this.reporter = new SlowDiskReporter(node);
         this.restarts = new RestartCounter(node);
         Probation probation = new Probation(node);
+        FullDiskCheck full = new FullDiskCheck(node);
         this.checks = List.of(
+                full::relieve,
+                oneAtATime("The demotion for a full disk", full::check),
                 oneAtATime("The report of the slow disk", reporter::check),
                 oneAtATime("The demotion of a restarting node", restarts::check),
                 oneAtATime("Checking the probation", () -> probation.check(reporter.isAsSlowAsPeers())),

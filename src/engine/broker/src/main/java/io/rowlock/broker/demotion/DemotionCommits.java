@@ -33,10 +33,7 @@ final class DemotionCommits {
         }
         CompletionStage<Optional<String>> committed = Stages.call(demotion).handle((outcome, failure) -> {
             running.set(false);
-            return Optional.ofNullable(
-                    failure == null
-                            ? outcome.obstacle()
-                            : "PostgreSQL is unavailable: " + OutageLogger.reason(failure));
+            return Optional.ofNullable(failure == null ? outcome.obstacle() : OutageLogger.reason(failure));
         });
         return Stages.limit(committed, scheduler, PATIENCE, () -> Optional.of(PENDING));
     }

@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.DemotionSettings;
+import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
@@ -23,6 +24,8 @@ public record DemotionContext(
         PeerRequests peers,
         Supplier<BrokerSettings> brokerSettings,
         DiskProbe probe,
+        DiskReserve reserve,
+        Runnable fullDiskRelief,
         Clock clock,
         Scheduler scheduler) {
     int id() {

@@ -33,6 +33,7 @@ final class Probation {
         if (!Objects.equals(demotion, observed)
                 || epoch != brokerEpoch
                 || node.probe().failure() != null
+                || (node.reserve().lacksSpace() && demotion != null && demotion.cause() == Demotion.Cause.FULL_DISK)
                 || (node.isDiskSlow() && !asSlowAsPeers)) {
             observed = demotion;
             brokerEpoch = epoch;

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Both ends of the peer API ReportSlowDisk. A node with a slow disk compares it with those of its peers, and has one of them commit
  * its demotion. Its own calls to the store would wait for {@code metadata-seen}, on that disk. Thread-safe, with one check at a time.
+ *
+ * <p>The node compares its best recent sample with the worst of each of up to three peers, and most peers that respond
+ * must be four times faster. Load on all disks, or the end of a shared stall, would otherwise demote a node. The sample
+ * must also exceed an absolute floor, so that a disk is not demoted for taking 2 ms instead of 0.4 ms.
  */
 final class SlowDiskReporter {
     private static final System.Logger LOG = System.getLogger(SlowDiskReporter.class.getName());

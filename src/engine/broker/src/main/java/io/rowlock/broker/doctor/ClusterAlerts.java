@@ -15,6 +15,8 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.broker.transaction.TransactionCoordinator;
+import io.rowlock.protocol.acl.ResourceType;
 import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
 import java.time.Duration;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,7 +53,7 @@ public final class ClusterAlerts {
             BrokerMetrics.LINK_LAG_SECONDS);
 
     // The Prometheus rules in docker/prometheus/alerts.yaml have the same thresholds.
-    static final long LONG_TRANSACTION_SECONDS = 300;
+    static final long LONG_TRANSACTION_SECONDS = TransactionCoordinator.LONG_TRANSACTION.toSeconds();
     static final long OUTBOX_DELAY_SECONDS = 60;
     static final long LINK_LAG_SECONDS = 60;
 
@@ -63,6 +66,7 @@ public final class ClusterAlerts {
             AlertKind.ROLL_CALL,
             AlertKind.NODE_RESTARTING,
             AlertKind.BACKUP_PROBLEM,
+            AlertKind.TOPIC_AWAITS_RESTORE,
             AlertKind.LINK_PROBLEMS,
             AlertKind.LINK_DELAYED,
             AlertKind.RISKY_SETTING);
@@ -70,11 +74,17 @@ public final class ClusterAlerts {
     private final MetadataImage image;
     private final Predicate<String> mayDescribe;
     private final Predicate<String> mayRead;
+    private final BiPredicate<ResourceType, String> mayDescribeOther;
     private final ConflictingSettings conflicts = new ConflictingSettings();
     private final Map<AlertKind.Severity, Set<DescribedProblem>> found = new EnumMap<>(AlertKind.Severity.class);
 
     /** Starts with what the metadata shows. */
-    ClusterAlerts(MetadataImage image, Predicate<String> mayDescribe, Predicate<String> mayRead) {
+    ClusterAlerts(
+            MetadataImage image,
+            Predicate<String> mayDescribe,
+            Predicate<String> mayRead,
+            BiPredicate<ResourceType, String> mayDescribeOther) {
+        this.mayDescribeOther = mayDescribeOther;
         this.image = image;
         this.mayDescribe = mayDescribe;
         this.mayRead = mayRead;
@@ -85,17 +95,22 @@ public final class ClusterAlerts {
         ConflictingSettings.ofAddresses(image).forEach(each -> add(AlertKind.CONFLICTING_SETTINGS, NO_NODE, each));
         checkPartitions();
         for (Loss loss : Loss.in(image)) {
-            if (isShown(loss.topic())) {
+            if (isShown(loss)) {
                 add(
                         AlertKind.Severity.WARNING,
-                        describe(AlertKind.DATA_LOSS, NO_NODE, loss.message()).setLossId(loss.id()));
+                        describe(
+                                        AlertKind.DATA_LOSS,
+                                        NO_NODE,
+                                        loss.describe(
+                                                mayDescribe, group -> mayDescribeOther.test(ResourceType.GROUP, group)))
+                                .setLossId(loss.id()));
             }
         }
     }
 
     /** Writes a node's metrics to the sink, and then the numbers of the cluster's problems and of its own. */
     public static void readWithProblems(int nodeId, MetadataImage image, NodeStats stats, MetricSink sink) {
-        ClusterAlerts alerts = new ClusterAlerts(image, topic -> true, topic -> true);
+        ClusterAlerts alerts = new ClusterAlerts(image, topic -> true, topic -> true, (type, name) -> true);
         alerts.addNode(nodeId, stats.readLocally(METRICS, sink));
         Map<String, Long> counts = alerts.list(false).stream()
                 .collect(Collectors.groupingBy(DescribedProblem::kind, Collectors.counting()));
@@ -117,6 +132,12 @@ public final class ClusterAlerts {
                 .flatMap(each -> each.getValue().stream()
                         .sorted(Comparator.comparing(problem -> !problem.kind().equals(AlertKind.ROLL_CALL.label()))))
                 .toList();
+    }
+
+    /** Release 960139fc stored one loss with the names of all topics of an election. */
+    private boolean isShown(Loss loss) {
+        boolean namesTopics = loss.topic().isEmpty() && loss.origin().equals(Loss.ELECTION);
+        return namesTopics ? image.topics().stream().allMatch(topic -> isShown(topic.name())) : isShown(loss.topic());
     }
 
     /** A user learns that something is hidden, because an empty list means that all is well. */
@@ -159,7 +180,10 @@ public final class ClusterAlerts {
                 .filter(p -> p.leader() >= 0)
                 .forEach(p -> NodeIds.without(p.replicas(), p.inSyncReplicas())
                         .forEach(node -> sentences.add(" Node " + node + " is missing, because "
-                                + IsrExit.of(image, p, node).text() + ".")));
+                                + (Demotion.causeOf(image, node) == Demotion.Cause.FULL_DISK
+                                        ? "it ran out of disk space"
+                                        : IsrExit.of(image, p, node).text())
+                                + ".")));
         return sentences.stream().limit(ABSENCES_MAX).collect(Collectors.joining());
     }
 
@@ -204,7 +228,10 @@ public final class ClusterAlerts {
             return;
         }
         for (StatsAlert alert : reported) {
-            if (isShown(alert.topic())) {
+            // During a roll call, that error is from the restart before it.
+            boolean outdated =
+                    alert.kind().equals(AlertKind.LEASE_LOST.label()) && reports(reading, AlertKind.ROLL_CALL);
+            if (!outdated && isShown(alert.topic())) {
                 Stream.of(AlertKind.values())
                         .filter(kind -> kind.label().equals(alert.kind()))
                         .findFirst()
@@ -215,10 +242,28 @@ public final class ClusterAlerts {
     }
 
     private String shownMessage(StatsAlert alert) {
-        int records = alert.message().indexOf(AlertSink.RECORDS);
-        return records < 0 || mayRead.test(alert.topic())
-                ? alert.message()
-                : alert.message().substring(0, records);
+        // Release 960139fc quotes records in the message itself.
+        int records = alert.message().indexOf(" First records: ");
+        if (records >= 0 && !mayRead.test(alert.topic())) {
+            return alert.message().substring(0, records);
+        }
+        return alert.message()
+                + alert.details().stream()
+                        .filter(each -> Stream.of(AlertSink.Right.values())
+                                .anyMatch(right -> right.name().equals(each.right()) && has(right, each.resource())))
+                        .map(each -> " " + each.text())
+                        .collect(Collectors.joining());
+    }
+
+    private boolean has(AlertSink.Right right, String resource) {
+        return switch (right) {
+            case DESCRIBE_TOPIC -> mayDescribe.test(resource);
+            case READ_TOPIC -> mayRead.test(resource);
+            case DESCRIBE_ALL_TOPICS ->
+                image.topics().stream().map(TopicInfo::name).allMatch(mayDescribe);
+            case DESCRIBE_GROUP -> mayDescribeOther.test(ResourceType.GROUP, resource);
+            case DESCRIBE_TRANSACTION -> mayDescribeOther.test(ResourceType.TRANSACTIONAL_ID, resource);
+        };
     }
 
     private void addOfLaterRelease(int id, StatsAlert alert) {
@@ -233,16 +278,19 @@ public final class ClusterAlerts {
 
     private void checkNode(int id, NodeStats.Reading reading) {
         String node = "Node " + id;
-        if (reading.byLabel(BrokerMetrics.LEASE_HELD).containsValue(0.0)) {
+        if (reading.byLabel(BrokerMetrics.LEASE_HELD).containsValue(0.0)
+                && (reports(reading, AlertKind.ROLL_CALL) || !reports(reading, AlertKind.LEASE_LOST))) {
             add(
                     AlertKind.LEASE_LOST,
                     id,
                     node + " cannot renew its lease: "
-                            + (hasSlowDisk(reading)
-                                    ? "check its disk. Its view of the cluster may be outdated, so run rowlock doctor against another node."
-                                    : "check PostgreSQL."));
+                            + (reports(reading, AlertKind.ROLL_CALL)
+                                    ? "it waits for the roll call."
+                                    : reports(reading, AlertKind.SLOW_DISK)
+                                            ? "check its disk. Its view of the cluster may be outdated, so run rowlock doctor against another node."
+                                            : "check PostgreSQL."));
         }
-        if (reading.value(BrokerMetrics.DISK_FULL) > 0) {
+        if (reading.value(BrokerMetrics.DISK_FULL) > 0 && !reports(reading, AlertKind.DISK_FULL)) {
             add(AlertKind.DISK_FULL, id, node + " rejects records, because its disk is full.");
         }
         if (reading.value(BrokerMetrics.SUPER_USERS_ONLY) > 0) {
@@ -254,7 +302,7 @@ public final class ClusterAlerts {
         long offline = reading.byLabel(BrokerMetrics.PARTITIONS)
                 .getOrDefault("offline", 0.0)
                 .longValue();
-        if (offline > 0) {
+        if (offline > 0 && !reports(reading, AlertKind.OFFLINE_REPLICAS)) {
             add(
                     AlertKind.OFFLINE_REPLICAS,
                     id,
@@ -270,7 +318,13 @@ public final class ClusterAlerts {
         }
         reading.byLabel(BrokerMetrics.CERTIFICATE_EXPIRY).forEach((listener, seconds) -> {
             Instant expiry = Instant.ofEpochSecond(seconds.longValue());
-            if (expiry.minus(CERTIFICATE_WARNING).toEpochMilli() < reading.timeMs()) {
+            if (expiry.toEpochMilli() < reading.timeMs()) {
+                add(
+                        AlertKind.CERTIFICATE_EXPIRED,
+                        id,
+                        "The certificate of listener " + listener + " on node " + id + " expired at " + expiry
+                                + ", so new connections fail.");
+            } else if (expiry.minus(CERTIFICATE_WARNING).toEpochMilli() < reading.timeMs()) {
                 add(
                         AlertKind.CERTIFICATE_EXPIRING,
                         id,
@@ -279,15 +333,15 @@ public final class ClusterAlerts {
         });
     }
 
-    private static boolean hasSlowDisk(NodeStats.Reading reading) {
+    private static boolean reports(NodeStats.Reading reading, AlertKind kind) {
         List<StatsAlert> reported = reading.alerts();
         return reported != null
-                && reported.stream().anyMatch(alert -> alert.kind().equals(AlertKind.SLOW_DISK.label()));
+                && reported.stream().anyMatch(alert -> alert.kind().equals(kind.label()));
     }
 
     private void checkBacklogs(int id, NodeStats.Reading reading) {
         long blocked = (long) reading.value(BrokerMetrics.TRANSACTION_AGE);
-        if (blocked >= LONG_TRANSACTION_SECONDS) {
+        if (blocked >= LONG_TRANSACTION_SECONDS && !reports(reading, AlertKind.LONG_TRANSACTION)) {
             add(
                     AlertKind.LONG_TRANSACTION,
                     id,

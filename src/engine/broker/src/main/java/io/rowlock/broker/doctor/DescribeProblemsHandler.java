@@ -44,7 +44,8 @@ public record DescribeProblemsHandler(
                     ClusterAlerts alerts = new ClusterAlerts(
                             now,
                             topic -> context.access().permits(AclOperation.DESCRIBE, ResourceType.TOPIC, topic),
-                            topic -> context.access().permits(AclOperation.READ, ResourceType.TOPIC, topic));
+                            topic -> context.access().permits(AclOperation.READ, ResourceType.TOPIC, topic),
+                            (type, name) -> context.access().permits(AclOperation.DESCRIBE, type, name));
                     results.forEach(result -> result.accept(alerts));
                     if (request.includeRisks()) {
                         alerts.addRisks(settings.get());

@@ -64,7 +64,7 @@ public final class ErasureCoordinator {
         this.peers = peers;
         this.random = random;
         this.timeout = new GrowingTimeout(node.clock());
-        this.outage = new OutageLogger(node.clock(), LOG, "Erasing deleted records");
+        this.outage = new OutageLogger(node.clock(), LOG, "Erasing deleted records").periodic();
         this.polls = new PeriodicTask(
                 node.scheduler(),
                 () -> Duration.ofMillis(pollMillis()),

@@ -25,6 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the deletions of one scope final that precede its start. Each poll of the nodes advances it by at most one phase, and checks the
  * earlier phases again. A replica that has copied deleted records meanwhile sends it back. Not thread-safe.
+ *
+ * <p>A round compares offsets and not the timestamps of records, because producers choose those. Tombstones have their
+ * own time, which only a verified compaction advances. A topic that was compacted only between two polls would
+ * otherwise look final. A linked partition must first catch up with its source, or a paused mirror would look final
+ * while it serves the deleted value.
  */
 final class ErasureRound {
 

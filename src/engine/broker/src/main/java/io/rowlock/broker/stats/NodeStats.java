@@ -2,10 +2,12 @@ package io.rowlock.broker.stats;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.cluster.backup.BackupProblem;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.TopicSettings;
 import io.rowlock.broker.metrics.LatencyHistogram;
@@ -21,6 +23,7 @@ import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsClient;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsSample;
 import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
+import io.rowlock.protocol.message.NodeStatsResponse.WriterRate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -34,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -116,7 +120,7 @@ public final class NodeStats {
                 .setMetrics(metrics.stream().map(Metric::name).toList());
     }
 
-    /** Reads the recent traffic of a topic, or of {@link TrafficHistory#ALL_TOPICS}. Fails as {@link #read} does. */
+    /** Reads the recent traffic and writers of a topic, or the traffic of {@link TrafficHistory#ALL_TOPICS}. Fails as {@link #read} does. */
     public CompletionStage<Reading> readTraffic(int node, String topic) {
         return send(node, new NodeStatsRequest().setTrafficOf(topic));
     }
@@ -134,6 +138,11 @@ public final class NodeStats {
     /** The cluster's newest backup, as far as this node knows it. */
     public BackupState backup() {
         return BackupState.in(image.get());
+    }
+
+    /** See {@link BackupProblem#describe}. */
+    public String backupProblem(Predicate<String> mayDescribe) {
+        return BackupProblem.describe(image.get(), mayDescribe);
     }
 
     public TrafficHistory traffic() {
@@ -158,6 +167,7 @@ public final class NodeStats {
             long timeMs,
             List<StatsSample> samples,
             List<TrafficRate> traffic,
+            List<WriterRate> writers,
             List<StatsClient> clients,
             @Nullable List<StatsAlert> alerts,
             String retention) {
@@ -167,6 +177,7 @@ public final class NodeStats {
                     response.timeMs(),
                     response.samples(),
                     response.traffic(),
+                    response.writers(),
                     response.clients(),
                     response.reportsAlerts() ? response.alerts() : null,
                     response.retention());
@@ -192,7 +203,11 @@ public final class NodeStats {
     private NodeStatsResponse collect(NodeStatsRequest request) {
         String topic = request.trafficOf();
         if (topic != null) {
-            return new NodeStatsResponse().setTimeMs(clock.wallMillis()).setTraffic(traffic.rates(topic));
+            TopicInfo info = image.get().topic(topic);
+            return new NodeStatsResponse()
+                    .setTimeMs(clock.wallMillis())
+                    .setTraffic(traffic.rates(topic))
+                    .setWriters(info == null ? List.of() : traffic.writers(info.id()));
         }
         String client = request.clients();
         if (client != null) {
@@ -248,14 +263,24 @@ public final class NodeStats {
     private List<StatsAlert> collectAlerts() {
         List<StatsAlert> found = new ArrayList<>();
         Map<AlertKind, Integer> counts = new EnumMap<>(AlertKind.class);
-        alerts.accept((kind, topic, message) -> {
+        alerts.accept((kind, topic, message, details) -> {
             if (counts.merge(kind, 1, Integer::sum) <= ALERTS_PER_KIND_MAX) {
                 found.add(new StatsAlert()
                         .setKind(kind.label())
                         .setTopic(topic)
-                        .setMessage(message.substring(0, Math.min(message.length(), ALERT_LENGTH_MAX))));
+                        .setMessage(shortened(message))
+                        .setDetails(details.stream()
+                                .map(each -> new NodeStatsResponse.StatsDetail()
+                                        .setRight(each.right().name())
+                                        .setResource(each.resource())
+                                        .setText(shortened(each.text())))
+                                .toList()));
             }
         });
         return found;
+    }
+
+    private static String shortened(String text) {
+        return text.substring(0, Math.min(text.length(), ALERT_LENGTH_MAX));
     }
 }

@@ -4,16 +4,19 @@ import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.partition.metrics.TrafficByTopic;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
+import io.rowlock.protocol.message.NodeStatsResponse.WriterRate;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.UUID;
 
 /** This node's recent traffic, for each topic that has its own metric series. Thread-safe. */
 public final class TrafficHistory {
@@ -29,7 +32,7 @@ public final class TrafficHistory {
             List.of(BrokerMetrics.TOPIC_RECORDS_IN, BrokerMetrics.TOPIC_BYTES_IN, BrokerMetrics.TOPIC_BYTES_OUT);
 
     private final Clock clock;
-    private final Consumer<MetricSink> source;
+    private final TrafficByTopic source;
 
     /** The rates of the topics that had traffic, newest interval first. All arrays have the order of {@link #COUNTERS}. */
     private final Deque<Map<String, double[]>> intervals = new ArrayDeque<>();
@@ -37,8 +40,7 @@ public final class TrafficHistory {
     private Map<String, double[]> counters = Map.of();
     private long sampledAtNanos;
 
-    /** @param source writes the traffic counters, without blocking */
-    public TrafficHistory(Clock clock, Consumer<MetricSink> source) {
+    public TrafficHistory(Clock clock, TrafficByTopic source) {
         this.clock = clock;
         this.source = source;
         this.sampledAtNanos = clock.monotonicNanos();
@@ -69,6 +71,7 @@ public final class TrafficHistory {
                 }
             }
         });
+        source.sampleWriters(seconds);
         counters = current;
         sampledAtNanos = nowNanos;
         intervals.addFirst(rates);
@@ -89,9 +92,20 @@ public final class TrafficHistory {
                 .toList();
     }
 
+    /** Returns the recent writers of any topic, even of one without its own series. */
+    List<WriterRate> writers(UUID topicId) {
+        return source.writersOf(topicId).entrySet().stream()
+                .map(each -> new WriterRate()
+                        .setKind(each.getKey().kind())
+                        .setClientId(each.getKey().clientId())
+                        .setRecords(each.getValue()))
+                .sorted(Comparator.comparing(WriterRate::kind).thenComparing(WriterRate::clientId))
+                .toList();
+    }
+
     private Map<String, double[]> readCounters() {
         Map<String, double[]> byTopic = new HashMap<>();
-        source.accept(new MetricSink() {
+        MetricSink sink = new MetricSink() {
             @Override
             public void value(Metric metric, double value, String... labels) {
                 if (COUNTERS.contains(metric)) {
@@ -103,7 +117,8 @@ public final class TrafficHistory {
             public void histogram(Metric metric, LatencyHistogram durations, String... labels) {
                 // Traffic has only counters.
             }
-        });
+        };
+        source.read(sink, Map.of());
         return byTopic;
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.broker.wire;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.ListenerKind;
 import io.rowlock.broker.api.RequestContext;
 import io.rowlock.broker.metrics.BrokerMetrics;
@@ -57,6 +58,13 @@ public final class RequestMetrics {
         trace = listener;
     }
 
+    /** Reports the APIs whose clients keep failing. */
+    public void report(AlertSink alerts, @Nullable String databaseError) {
+        for (ApiKey key : ApiKey.values()) {
+            of(ListenerKind.CLIENT, key).failures.report(alerts, databaseError);
+        }
+    }
+
     /** Reports every API that has received a request. */
     public void read(MetricSink sink) {
         byListener.forEach((kind, all) -> {
@@ -80,6 +88,7 @@ public final class RequestMetrics {
     final class Api {
         private final ApiKey key;
         private final boolean frequent;
+        final RequestFailures failures;
         private final LongAdder requests = new LongAdder();
         private final Map<ErrorCode, LongAdder> errors = new ConcurrentHashMap<>();
         /** Created on first use, because most APIs are never called. */
@@ -87,6 +96,7 @@ public final class RequestMetrics {
 
         Api(ApiKey key) {
             this.key = key;
+            this.failures = new RequestFailures(key, clock);
             this.frequent = key == ApiKey.PRODUCE || key == ApiKey.FETCH;
         }
 

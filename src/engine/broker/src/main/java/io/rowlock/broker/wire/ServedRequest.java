@@ -5,7 +5,9 @@ import io.rowlock.broker.api.ServedApi;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.quota.RequestMeter;
 import io.rowlock.protocol.ApiMessage;
+import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.MessageWriter;
+import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.RequestHeader;
 import java.time.Duration;
 import java.util.Map;
@@ -25,6 +27,7 @@ abstract class ServedRequest implements RequestContext, Consumer<ApiMessage> {
     private final long receivedAtNanos;
     private long delayedSinceNanos = RequestMetrics.NOT_TIMED;
     private long delayedNanos;
+    private int produceTimeoutMillis;
 
     /** @param meter null if no quota applies */
     ServedRequest(
@@ -52,7 +55,15 @@ abstract class ServedRequest implements RequestContext, Consumer<ApiMessage> {
         if (meter != null) {
             meter.onRequest(body, frameBytes);
         }
-        api.handler().handle(this, body, this);
+        if (body instanceof ProduceRequest produce) {
+            produceTimeoutMillis = produce.timeoutMs();
+        }
+        try {
+            api.handler().handle(this, body, this);
+        } catch (RuntimeException e) {
+            metrics.failures.onException(e);
+            throw e;
+        }
         if (meter != null) {
             meter.onWorkDone();
             throttle(meter.throttleTime());
@@ -89,9 +100,18 @@ abstract class ServedRequest implements RequestContext, Consumer<ApiMessage> {
         }
         body.write(out, version);
         Map<Short, Integer> errors = out.errors();
-        if (!errors.isEmpty()) {
+        if (errors.isEmpty()) {
+            metrics.failures.onSuccess();
+        } else {
             errors.forEach(metrics::onErrors);
+            errors.keySet().forEach(code -> metrics.failures.onError(ErrorCode.forCode(code), isPatient()));
         }
+    }
+
+    private boolean isPatient() {
+        Duration allowed =
+                isTimed() ? Duration.ofNanos(metrics.now() - receivedAtNanos) : Duration.ofMillis(produceTimeoutMillis);
+        return allowed.compareTo(RequestFailures.PATIENCE_MIN) >= 0;
     }
 
     @Override

@@ -3,15 +3,16 @@ package io.rowlock.broker.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.alert.AlertKind;
-import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.Metric;
 import io.rowlock.broker.stats.NodeStats;
+import io.rowlock.protocol.message.NodeStatsResponse;
 import io.rowlock.protocol.message.NodeStatsResponse.StatsAlert;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
@@ -40,19 +41,68 @@ class ClusterAlertsTest {
 
     @ParameterizedTest
     @CsvSource({"true, Held. First records: secret", "false, Held."})
-    void onlyAReaderOfTheTopicSeesItsRecords(boolean mayRead, String shown) {
-        ClusterAlerts alerts = new ClusterAlerts(MetadataImage.EMPTY, topic -> true, topic -> mayRead);
+    void onlyAReaderSeesTheRecordsThatAnEarlierReleaseQuotes(boolean mayRead, String shown) {
+        ClusterAlerts alerts =
+                new ClusterAlerts(MetadataImage.EMPTY, topic -> true, topic -> mayRead, (type, name) -> true);
         StatsAlert held = new StatsAlert()
                 .setKind(AlertKind.INBOX_KEYS_HELD.label())
                 .setTopic("t")
-                .setMessage("Held." + AlertSink.RECORDS + "secret");
+                .setMessage("Held. First records: secret");
 
-        alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(held), ""));
+        alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(), List.of(held), ""));
 
         assertThat(alerts.list(false))
                 .filteredOn(each -> each.kind().equals(held.kind()))
                 .map(each -> each.message())
                 .containsExactly(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "readable, READ_TOPIC, Wrong. Detail.",
+        "described, READ_TOPIC, Wrong.",
+        "described, DESCRIBE_TOPIC, Wrong. Detail.",
+        "secret, DESCRIBE_TOPIC, Wrong.",
+        "'', DESCRIBE_ALL_TOPICS, Wrong.",
+        "own, DESCRIBE_TRANSACTION, Wrong. Detail.",
+        "readable, DESCRIBE_TRANSACTION, Wrong.",
+        "readable, OF_A_LATER_RELEASE, Wrong."
+    })
+    void aDetailNeedsItsOwnRight(String resource, String right, String shown) {
+        TopicInfo secret = new TopicInfo(new UUID(1, 1), "secret", false, List.of(), Map.of());
+        ClusterAlerts alerts = new ClusterAlerts(
+                MetadataImage.EMPTY.apply(new MetadataDelta(1, true, "cluster", List.of(), List.of(secret), Set.of())),
+                name -> !name.equals("secret"),
+                "readable"::equals,
+                (type, name) -> name.equals("own"));
+        StatsAlert full = new StatsAlert()
+                .setKind(AlertKind.DISK_FULL.label())
+                .setMessage("Wrong.")
+                .setDetails(List.of(new NodeStatsResponse.StatsDetail()
+                        .setRight(right)
+                        .setResource(resource)
+                        .setText("Detail.")));
+        alerts.addNode(1, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(), List.of(full), ""));
+
+        assertThat(alerts.list(false)).map(each -> each.message()).containsExactly(shown);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, critical certificate-expired", "101, warning certificate-expiring"})
+    void anExpiredCertificateIsCritical(long expirySeconds, String problem) {
+        ClusterAlerts alerts =
+                new ClusterAlerts(MetadataImage.EMPTY, topic -> true, topic -> true, (type, name) -> true);
+        NodeStatsResponse.StatsSample expiry = new NodeStatsResponse.StatsSample()
+                .setMetric(BrokerMetrics.CERTIFICATE_EXPIRY.name())
+                .setLabel("secure")
+                .setValue((double) expirySeconds);
+
+        alerts.addNode(
+                1, new NodeStats.Reading(100_000, List.of(expiry), List.of(), List.of(), List.of(), List.of(), ""));
+
+        assertThat(alerts.list(false))
+                .map(each -> each.severity() + " " + each.kind())
+                .containsExactly(problem);
     }
 
     @Test
@@ -69,11 +119,14 @@ class ClusterAlertsTest {
         ClusterAlerts alerts = new ClusterAlerts(
                 MetadataImage.EMPTY.apply(new MetadataDelta(1, true, "cluster", nodes, List.of(), Set.of())),
                 topic -> true,
-                topic -> true);
+                topic -> true,
+                (type, name) -> true);
         List<String> retentions = List.of("", "long", "long", "", "short");
         for (int id = 0; id < retentions.size(); id++) {
             alerts.addNode(
-                    id, new NodeStats.Reading(0, List.of(), List.of(), List.of(), List.of(), retentions.get(id)));
+                    id,
+                    new NodeStats.Reading(
+                            0, List.of(), List.of(), List.of(), List.of(), List.of(), retentions.get(id)));
         }
 
         assertThat(alerts.list(false))

@@ -1,6 +1,7 @@
 package io.rowlock.broker.fuzz;
 
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
@@ -38,6 +39,9 @@ final class RequestGenerator {
         Long.MAX_VALUE,
         Long.MIN_VALUE
     };
+    /** Repeated elements use none of {@link #valuesLeft}, and nested ones could exceed the size of an array. */
+    private static final int REPEATED_BYTES_MAX = 128 << 20;
+
     private static final int CORRELATION_ID = 0x0C0FFEE0;
 
     private final Random random;
@@ -96,6 +100,10 @@ final class RequestGenerator {
         boolean same = many && random.nextBoolean();
         for (int i = 0; i < count; i++) {
             values[i] = same && i > 0 ? values[0] : value(element, field, depth + 1);
+        }
+        if (same && count > 1) {
+            int fitting = REPEATED_BYTES_MAX / Math.max(1, element.sizeOf(values[0]));
+            return Arrays.copyOf(values, Math.min(count, Math.max(1, fitting)));
         }
         return values;
     }

@@ -6,7 +6,6 @@ import io.rowlock.broker.partition.metrics.TrafficByTopic;
 import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
 import io.rowlock.testkit.SimClock;
 import java.time.Duration;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +16,7 @@ class TrafficHistoryTest {
 
     private final SimClock clock = new SimClock();
     private final TrafficByTopic traffic = new TrafficByTopic();
-    private final TrafficHistory history = new TrafficHistory(clock, sink -> traffic.read(sink, Map.of()));
+    private final TrafficHistory history = new TrafficHistory(clock, traffic);
 
     private void sampleAfter(int seconds) {
         clock.advance(Duration.ofSeconds(seconds));

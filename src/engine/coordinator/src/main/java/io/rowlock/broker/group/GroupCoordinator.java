@@ -450,6 +450,6 @@ public final class GroupCoordinator {
     }
 
     public void report(AlertSink alerts) {
-        shards.forEach(shard -> shard.queue().report(alerts));
+        shards.forEach(shard -> shard.report(alerts));
     }
 }

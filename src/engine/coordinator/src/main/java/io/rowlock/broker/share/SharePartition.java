@@ -6,6 +6,7 @@ import io.rowlock.broker.coordinator.store.share.ShareStateStore.Write;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionListener;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.share.records.AcknowledgeResult;
 import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.broker.share.records.AcquireRequest;
@@ -28,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * One group's records in one partition, for one leader epoch and state epoch. Once closed, it is replaced by a new instance that
  * loads the state again. Thread-safe and non-blocking: a lock guards the state, and calls to other objects run after its release.
+ *
+ * <p>The leader receives no notice of a reset or a deletion. It reads the row's epochs before it serves a newly
+ * assigned member, and every 5 s while fetches find no records.
+ *
+ * <p>An acknowledgement that has waited for more than 5 s fails with {@code COORDINATOR_NOT_AVAILABLE} when the next
+ * store call fails. It still takes effect if this leader writes it later.
  */
 public final class SharePartition {
     /** The age up to which a round confirms a delivery. A long poll can have arrived long before. */
@@ -200,6 +207,12 @@ public final class SharePartition {
             stateEpoch = epoch;
             records = loaded;
             loaded.restartBackoffs(node.rules(key), now());
+            LogSnapshot snapshot = log.view().snapshot();
+            if (snapshot != null) {
+                // The survey of consumers reports what a stopped queue has lost. Only it knows of trailing markers.
+                loaded.skipTo(log.startOffset(snapshot));
+                loaded.takeDropped();
+            }
             node.onLoadEnded();
             log.subscribe(listener);
         });
@@ -311,6 +324,7 @@ public final class SharePartition {
             return;
         }
         open.skipTo(log.startOffset(view.leaderLog()));
+        open.takeDropped().forEach(range -> effects.add(() -> node.onDropped(key, range)));
         boolean dirty = open.isDirty();
         if (rounds.claim(dirty)) {
             effects.add(() -> node.store().queueRound(this, dirty));

@@ -17,6 +17,7 @@ import io.rowlock.broker.share.deadletter.DeadLetterWriter;
 import io.rowlock.broker.share.records.AcknowledgeResult;
 import io.rowlock.broker.share.records.Acknowledgement;
 import io.rowlock.broker.share.records.DeliveryRules;
+import io.rowlock.broker.share.records.InFlightRecords;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,7 @@ public final class SharePartitions {
             ReplicaManager partitions,
             ShareStateStore store,
             DeadLetterWriter deadLetters,
+            BiConsumer<SharePartitionKey, InFlightRecords.Dropped> dropped,
             Supplier<MetadataImage> image,
             Supplier<BrokerSettings> settings,
             Executor owner,
@@ -137,6 +140,10 @@ public final class SharePartitions {
     }
 
     /** Called once for each share-partition, when it has loaded or has closed before that. */
+    void onDropped(SharePartitionKey key, InFlightRecords.Dropped range) {
+        environment.dropped().accept(key, range);
+    }
+
     void onLoadEnded() {
         loading.decrementAndGet();
     }

@@ -1,5 +1,6 @@
 package io.rowlock.broker.share;
 
+import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.coordinator.queue.LastTimeout;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Batches the store calls of all share-partitions of a node. Takeovers, writes and reads each have one call in flight, and are
  * repeated until they succeed. Thread-safe.
+ *
+ * <p>A write skips a row that an SQL session has locked, and retries it. A takeover cannot skip that row, so it delays
+ * the node's other takeovers.
  */
 final class ShareStoreClient {
     private static final System.Logger LOG = System.getLogger(ShareStoreClient.class.getName());
@@ -174,5 +178,6 @@ final class ShareStoreClient {
 
     void report(AlertSink alerts) {
         lastTimeout.report(alerts, clock.monotonicNanos());
+        alerts.reportLasting(AlertKind.COMMITS_FAILING, outage);
     }
 }

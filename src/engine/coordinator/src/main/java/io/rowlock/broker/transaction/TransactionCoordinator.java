@@ -17,6 +17,7 @@ import io.rowlock.ports.OwnerExecutor;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -34,6 +35,8 @@ import java.util.stream.Stream;
  * coordinator error may still take effect.
  */
 public final class TransactionCoordinator {
+    /** A transaction that is open for so long is a problem. */
+    public static final Duration LONG_TRANSACTION = Duration.ofMinutes(5);
 
     /** The persisted states that a query found, or an error. */
     public record Found(ErrorCode error, List<TransactionSnapshot> states) {}
@@ -176,6 +179,7 @@ public final class TransactionCoordinator {
     }
 
     public void report(AlertSink alerts) {
-        shards.forEach(shard -> shard.queue().report(alerts));
+        shards.forEach(shard -> shard.report(alerts));
+        shards.forEach(shard -> shard.table().metrics().report(alerts));
     }
 }

@@ -1,8 +1,11 @@
 package io.rowlock.broker.transaction;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.transaction.state.TransactionCommand;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -20,11 +23,11 @@ final class TransactionMetrics {
         OPERATOR
     }
 
-    private record Gauges(int open, long oldestAgeNanos, long pendingMarkers) {}
+    private record Gauges(int open, String oldestId, long oldestAgeNanos, long pendingMarkers) {}
 
     private final AtomicLong commits = new AtomicLong();
     private final AtomicLongArray aborts = new AtomicLongArray(AbortReason.values().length);
-    private volatile Gauges gauges = new Gauges(0, 0, 0);
+    private volatile Gauges gauges = new Gauges(0, "", 0, 0);
 
     /** Counts the decision that {@code command} has just made. */
     @SuppressWarnings("EnumOrdinal")
@@ -46,16 +49,36 @@ final class TransactionMetrics {
     /** Computes the gauges from all entries that are not idle. */
     void update(Collection<TransactionEntry> active, long nowNanos) {
         int open = 0;
+        String oldestId = "";
         long oldestAgeNanos = 0;
         long pendingMarkers = 0;
         for (TransactionEntry entry : active) {
             if (entry.current.state().isUnfinished()) {
                 open++;
-                oldestAgeNanos = Math.max(oldestAgeNanos, nowNanos - entry.beganNanos);
+                if (nowNanos - entry.beganNanos > oldestAgeNanos) {
+                    oldestAgeNanos = nowNanos - entry.beganNanos;
+                    oldestId = entry.id;
+                }
                 pendingMarkers += entry.markers == null ? 0 : entry.markers.missing();
             }
         }
-        gauges = new Gauges(open, oldestAgeNanos, pendingMarkers);
+        gauges = new Gauges(open, oldestId, oldestAgeNanos, pendingMarkers);
+    }
+
+    /** Reports the oldest transaction, if it is long. */
+    void report(AlertSink alerts) {
+        Gauges now = gauges;
+        Duration age = Duration.ofNanos(now.oldestAgeNanos());
+        if (age.compareTo(TransactionCoordinator.LONG_TRANSACTION) >= 0) {
+            alerts.report(
+                    AlertKind.LONG_TRANSACTION,
+                    "",
+                    "A transaction has blocked read_committed consumers for " + age.toSeconds() + " s.",
+                    List.of(new AlertSink.Detail(
+                            AlertSink.Right.DESCRIBE_TRANSACTION,
+                            now.oldestId(),
+                            "Its transactional id is '" + now.oldestId().replaceAll("\\p{Cc}", " ") + "'.")));
+        }
     }
 
     /** Reports the metrics of all shards together. */

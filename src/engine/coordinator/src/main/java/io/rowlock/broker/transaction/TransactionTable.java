@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The loaded transactional ids of a shard. Applies commands, persists the changes, sends the markers of persisted
  * decisions, and then responds. Confined to the owner.
+ *
+ * <p>A request waits for the store for at most 3 s. It then fails with {@code COORDINATOR_LOAD_IN_PROGRESS}, but its
+ * change is still written. EndTxn waits for its own markers for at most 1 s, and then succeeds without them. A request
+ * that has waited as long for the markers of the previous transaction fails with {@code CONCURRENT_TRANSACTIONS}.
  */
 final class TransactionTable {
 

@@ -3,6 +3,7 @@ package io.rowlock.broker.group;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.InterceptedShareStateStore;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -294,6 +295,11 @@ final class FaultyGroupStore implements CoordinatorStore {
     /** Makes each later poll for abort requests find this transaction. */
     void requestAbort(TransactionSnapshot transaction) {
         abortRequests.add(transaction);
+    }
+
+    @Override
+    public ConsumerStore consumers() {
+        return store.consumers();
     }
 
     @Override

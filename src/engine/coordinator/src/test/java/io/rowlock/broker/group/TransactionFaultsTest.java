@@ -2,6 +2,7 @@ package io.rowlock.broker.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
 import io.rowlock.broker.config.TransactionSettings;
@@ -120,6 +121,19 @@ class TransactionFaultsTest {
         assertThat(held).containsExactly(ErrorCode.NONE);
         assertThat(markers.get(markers.size() - 1).coordinatorEpoch())
                 .isGreaterThan(markers.get(0).coordinatorEpoch());
+    }
+
+    @Test
+    void aLongTransactionIsListedWithItsId() {
+        List<AlertSink.Detail> listed = new ArrayList<>();
+        leaderResponse = ErrorCode.NOT_ENOUGH_REPLICAS;
+        for (int seconds : List.of(295, 10)) {
+            node.elapse(Duration.ofSeconds(seconds));
+            Objects.requireNonNull(coordinator).report((kind, topic, message, details) -> listed.addAll(details));
+        }
+        assertThat(listed)
+                .containsExactly(new AlertSink.Detail(
+                        AlertSink.Right.DESCRIBE_TRANSACTION, "t", "Its transactional id is 't'."));
     }
 
     private void requestAbort() {

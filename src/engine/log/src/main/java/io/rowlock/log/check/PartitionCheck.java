@@ -102,12 +102,15 @@ final class PartitionCheck {
                         checkpointedStart,
                         recoveryPoint,
                         offset -> epochs == null ? -1 : epochs.epochOf(offset))) {
-            findings.add(Finding.damage(
-                    directory,
-                    -1,
-                    checkpointedStart,
-                    "the segments below offset " + first + " are missing",
-                    SegmentGaps.FIRST_SEGMENTS_REMEDY));
+            findings.add(
+                    Finding.damage(
+                            directory,
+                            -1,
+                            checkpointedStart,
+                            "the segments below offset " + first + " are missing",
+                            epochs == null
+                                    ? SegmentGaps.FIRST_SEGMENTS_REMEDY
+                                    : "start the node, which copies them from another replica or the bucket. See docs/manage/troubleshooting.md#repair-damaged-records"));
         }
         checkGaps(results);
         checkEndOffset(segments, end);

@@ -2,6 +2,7 @@ package io.rowlock.log.compaction;
 
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.producer.ProducerLastBatch;
+import io.rowlock.log.retention.ConsumerHold;
 import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
@@ -36,6 +37,7 @@ public final class BatchFilter {
     private final TransactionOutcomes transactions;
     private final Map<Long, ProducerLastBatch> producers;
     private final long horizonReached;
+    private final ConsumerHold hold;
 
     /** The producers whose current transaction has records before the current batch. */
     private final Set<Long> withRecords = new HashSet<>();
@@ -59,12 +61,14 @@ public final class BatchFilter {
             long mappedUntil,
             TransactionOutcomes transactions,
             Map<Long, ProducerLastBatch> producers,
-            long horizonReached) {
+            long horizonReached,
+            ConsumerHold hold) {
         this.offsets = offsets;
         this.mappedUntil = mappedUntil;
         this.transactions = transactions;
         this.producers = producers;
         this.horizonReached = horizonReached;
+        this.hold = hold;
     }
 
     /** Announces the open transactions of the producer snapshot that precedes the next batch. */
@@ -109,7 +113,7 @@ public final class BatchFilter {
         if (marker.count() > 0 && marker.deleteHorizon() == RecordBatch.NO_TIMESTAMP) {
             return Decision.KEEP_WITH_HORIZON;
         }
-        return marker.count() == 0 || marker.deleteHorizon() <= horizonReached ? Decision.CLEAR : Decision.KEEP;
+        return marker.count() == 0 || hasReachedHorizon(marker) ? Decision.CLEAR : Decision.KEEP;
     }
 
     /** Whether to keep a record of a batch whose decision was {@link Decision#FILTER}. */
@@ -118,8 +122,13 @@ public final class BatchFilter {
         if (key == null || record.offset() < offsets.get(key)) {
             return false;
         }
-        boolean expired = batch.deleteHorizon() != RecordBatch.NO_TIMESTAMP && batch.deleteHorizon() <= horizonReached;
+        boolean expired = batch.deleteHorizon() != RecordBatch.NO_TIMESTAMP && hasReachedHorizon(batch);
         return record.value() != null || !expired;
+    }
+
+    private boolean hasReachedHorizon(RecordBatch batch) {
+        return horizonReached != NO_HORIZON_REACHED
+                && batch.deleteHorizon() <= horizonReached - hold.delayMillis(batch.nextOffset());
     }
 
     /**

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link CompactionAbortedException} if the segments were deleted
  *   <li>{@link DiskFullException} if there is not enough space
  * </ul>
+ *
+ * <p>Cleaning stops before the first transaction whose marker is outside the cleanable range, because that marker may
+ * not be synced yet.
  */
 public final class LogCompaction {
 
@@ -147,7 +150,12 @@ public final class LogCompaction {
         }
         long horizonReached = input.mayRemoveTombstones() ? nowMillis : BatchFilter.NO_HORIZON_REACHED;
         return new BatchFilter(
-                offsets, mapBuilder.mappedUntil(), mapBuilder.transactions(), input.producers(), horizonReached);
+                offsets,
+                mapBuilder.mappedUntil(),
+                mapBuilder.transactions(),
+                input.producers(),
+                horizonReached,
+                config.hold());
     }
 
     private SegmentGroupCleaner begin(List<Segment> group, BatchFilter decisions) throws IOException {

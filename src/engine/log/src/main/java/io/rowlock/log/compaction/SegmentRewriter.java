@@ -56,8 +56,10 @@ public final class SegmentRewriter {
                 log.environment(), log.directory(), baseOffset, config.indexIntervalBytes(), BUFFER_BYTES);
     }
 
-    public static SegmentRewriter ofSegment(LogRepair log, CompactionInput input, int segment) throws IOException {
-        return new SegmentRewriter(log, input, segment, false, input.view().segmentSizeInBytes(segment));
+    /** @param addedBytes about how much larger the replacement is */
+    public static SegmentRewriter ofSegment(LogRepair log, CompactionInput input, int segment, long addedBytes)
+            throws IOException {
+        return new SegmentRewriter(log, input, segment, false, input.view().segmentSizeInBytes(segment) + addedBytes);
     }
 
     /** Replaces all closed segments with about {@code bytes} of batches. */
@@ -72,7 +74,7 @@ public final class SegmentRewriter {
         if (batch.lastOffset() - nextOffset > Integer.MAX_VALUE) {
             overlapOldSegments(batch.baseOffset());
         }
-        int room = (wholeLog ? config.segmentBytes() : Integer.MAX_VALUE) - writer.size();
+        int room = (wholeLog || old.get(0).size() == 0 ? config.segmentBytes() : Integer.MAX_VALUE) - writer.size();
         if ((writer.size() > 0 && batch.sizeInBytes() > room) || batch.lastOffset() - baseOffset > Integer.MAX_VALUE) {
             finishSegment();
             baseOffset = batch.lastOffset() - nextOffset > Integer.MAX_VALUE ? batch.baseOffset() : nextOffset;

@@ -1,6 +1,7 @@
 package io.rowlock.log.compaction;
 
 import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.LogReader;
 import io.rowlock.log.LogView;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.transaction.TransactionIndexEntries;
@@ -56,8 +57,47 @@ public final class TrimmedRecords {
         if (!areIn(view)) {
             return Optional.empty();
         }
+        return rewrite(environment, input, reserveBytes + 2L * view.segmentSizeInBytes(0), stopping);
+    }
+
+    /** Whether the log start offset is in the second half of the first segment. Blocks on the disk. */
+    public static boolean fillHalfOfFirstSegment(LogView view) throws IOException {
+        long start = view.logStartOffset();
+        if (start <= view.segmentBaseOffset(0)
+                || start >= view.segmentEndOffset(0)
+                || view.segmentSizeInBytes(0) == 0) {
+            return false;
+        }
+        try (LogReader.Lookup lookup = new LogReader.Lookup(view, 0)) {
+            return lookup.positionOf(start) > view.segmentSizeInBytes(0) / 2;
+        }
+    }
+
+    /** Writes the first segment again on a full disk. It reads the segment twice, to require no more space than the result takes. */
+    public static Optional<SegmentReplacement> shrinkFirstSegment(
+            LogEnvironment environment, CompactionInput input, long reserveBytes, BooleanSupplier stopping)
+            throws IOException {
+        LogView view = input.view();
+        if (!areIn(view)) {
+            return Optional.empty();
+        }
+        long kept = 0;
+        try (CleanerScan scan = new CleanerScan(view, view.closedSegments()[0], BUFFER_BYTES)) {
+            while (scan.next()) {
+                RecordBatch batch = scan.header();
+                kept += batch.nextOffset() <= view.logStartOffset() && !batch.isControl()
+                        ? RecordBatch.HEADER_BYTES
+                        : batch.sizeInBytes();
+            }
+        }
+        return rewrite(environment, input, reserveBytes + kept, stopping);
+    }
+
+    private static Optional<SegmentReplacement> rewrite(
+            LogEnvironment environment, CompactionInput input, long needed, BooleanSupplier stopping)
+            throws IOException {
+        LogView view = input.view();
         Segment first = view.closedSegments()[0];
-        long needed = reserveBytes + 2L * first.size();
         if (environment.disk().usableBytes(input.directory()) < needed) {
             throw new DiskFullException("it needs " + needed + " bytes of free disk space", null);
         }

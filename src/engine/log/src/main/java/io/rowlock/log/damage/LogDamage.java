@@ -10,7 +10,12 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 
-/** The segments of an open log that await a repair. A marker file for each makes a restart remember them. Thread-safe. */
+/**
+ * The segments of an open log that await a repair. A marker file for each makes a restart remember them. Thread-safe.
+ *
+ * <p>A start keeps a marked closed segment even if it fails its scan. The replica would otherwise go offline, although
+ * it may have the only copy of other records.
+ */
 public final class LogDamage {
     /** @param inRecords false if all reads may succeed, as with a wrong offset index */
     public record Finding(String problem, boolean inRecords) {}

@@ -3,6 +3,7 @@ package io.rowlock.log.damage;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.log.LogView;
 import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.log.transaction.LinkBoundary;
@@ -57,18 +58,30 @@ public final class Placeholders {
         for (long offset = from; offset < markersEnd && !committed.isEmpty(); offset++) {
             batches.computeIfAbsent(offset, free -> marker(view, free, committed.remove(), true));
         }
+        // A segment without any timestamp would never expire, and would keep all later ones.
+        int segment = view.segmentIndexOf(from);
+        boolean whole = from <= Math.max(view.segmentBaseOffset(segment), view.logStartOffset())
+                && until >= view.segmentEndOffset(segment);
+        long timestamp = whole ? 0 : RecordBatch.NO_TIMESTAMP;
         for (long start = from;
                 start >= 0 && start < until;
                 start = view.epochEndOffset(view.epochOf(start)).endOffset()) {
-            batches.putIfAbsent(start, empty(view, start));
+            batches.putIfAbsent(start, empty(view, start, timestamp));
+        }
+        if (whole && !SegmentGaps.fitsHole(from, until)) {
+            batches.putIfAbsent(until - 1, empty(view, until - 1, timestamp));
         }
         return batches.values();
     }
 
     /** A batch without records, like those that compaction leaves. */
     public static RecordBatch empty(LogView view, long offset) {
+        return empty(view, offset, RecordBatch.NO_TIMESTAMP);
+    }
+
+    private static RecordBatch empty(LogView view, long offset, long timestamp) {
         ByteBuf one = new RecordBatchBuilder(CompressionType.NONE)
-                .add(RecordBatch.NO_TIMESTAMP, new byte[0], new byte[0])
+                .add(timestamp, new byte[0], new byte[0])
                 .build();
         return place(view, offset, BatchRewriter.empty(new RecordBatch(one)));
     }

@@ -19,6 +19,10 @@ import org.jspecify.annotations.Nullable;
  * commits complete in order. After a crash, {@link JournalReplay} repeats the writes. An append never waits: if the journal rejects it, the log syncs its own file.
  *
  * <p>The journal creates its files and buffers with the first append.
+ *
+ * <p>A release waits for all earlier groups, because a replay would not reach it behind a torn group. A failed sync is
+ * never retried, because the retry could succeed without the data. A full journal must still record releases, which
+ * extends its file. If the disk rejects that write, the journal turns off.
  */
 public final class Journal {
 

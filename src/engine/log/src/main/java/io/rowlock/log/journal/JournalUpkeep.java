@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Provides the journal with free files in the background. It creates files up to the size limit, and recycles full
  * ones with checkpoints. A checkpoint syncs every segment that has entries, and then empties the files. Thread-safe.
+ *
+ * <p>A file is recycled only after its segments are synced, because it may hold the only durable copy of their records.
+ * After a failed sync of a segment, its entries therefore stay until a restart or the deletion of the partition.
  */
 final class JournalUpkeep {
 

@@ -161,7 +161,7 @@ public final class ProducerStateStore {
     }
 
     /** @param until the end of a segment */
-    private static void replay(
+    private void replay(
             LogView view,
             long from,
             long until,
@@ -172,6 +172,15 @@ public final class ProducerStateStore {
         for (int i = view.segmentIndexOf(from);
                 i < view.segmentCount() && Math.max(from, view.segmentBaseOffset(i)) < until;
                 i++) {
+            long base = view.segmentBaseOffset(i);
+            if (i == 0
+                    && view.segmentSizeInBytes(i) == 0
+                    && disk.exists(LogFiles.file(directory, base, LogFiles.DAMAGED))) {
+                // The missing records may belong to an open or aborted transaction, which would then look committed.
+                throw new IOException(
+                        "the segments below offset " + view.segmentEndOffset(i) + " are missing from " + directory
+                                + ", and so is the next producer snapshot: see docs/manage/troubleshooting.md#files-are-missing-or-damaged");
+            }
             try (LogReader.Lookup lookup = new LogReader.Lookup(view, i)) {
                 BatchScanner scanner = lookup.scanFrom(lookup.positionOf(from), SCAN_BUFFER_BYTES);
                 while (scanner.next()) {

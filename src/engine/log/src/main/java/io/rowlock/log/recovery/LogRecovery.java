@@ -32,6 +32,9 @@ public final class LogRecovery {
 
     private static final System.Logger LOG = System.getLogger(LogRecovery.class.getName());
 
+    /** More records than fit into a request. */
+    private static final int BATCH_OFFSETS_MAX = 1 << 24;
+
     private final LogEnvironment environment;
     private final Disk disk;
     private final Path directory;
@@ -102,11 +105,10 @@ public final class LogRecovery {
         if (bases.isEmpty()) {
             return createEmpty(context.logStartOffset());
         }
-        long logStart = Math.max(context.logStartOffset(), bases.get(0));
         if (SegmentGaps.lacksFirstSegments(bases.get(0), context.logStartOffset(), trustedOffset, epochs::epochOf)) {
-            throw new IOException("the segments below offset " + logStart + " are missing from " + directory + ": "
-                    + SegmentGaps.FIRST_SEGMENTS_REMEDY);
+            replaceFirstSegments(bases);
         }
+        long logStart = Math.max(context.logStartOffset(), bases.get(0));
         if (epochs.isEmpty()
                 || (epochs.firstStartOffset() > logStart
                         && files.firstBatchOffset(bases) < epochs.firstStartOffset())) {
@@ -146,6 +148,27 @@ public final class LogRecovery {
                 damaged);
     }
 
+    /**
+     * Puts an empty, damaged segment in the place of missing ones, so that the log start stays and a repair copies their records. It begins
+     * below the log start, which may be inside a batch. Without leader epochs, a repair could not tell a diverged copy.
+     */
+    private void replaceFirstSegments(List<Long> bases) throws IOException {
+        long start = context.logStartOffset();
+        long base = !epochs.isEmpty() && epochs.firstStartOffset() > start
+                ? epochs.firstStartOffset()
+                : Math.max(0, start - BATCH_OFFSETS_MAX);
+        if (epochs.isEmpty() || SegmentGaps.fitsHole(base, bases.get(0))) {
+            throw new IOException("the segments below offset " + bases.get(0) + " are missing from " + directory + ": "
+                    + SegmentGaps.FIRST_SEGMENTS_REMEDY);
+        }
+        for (String suffix : List.of(LogFiles.DAMAGED, LogFiles.LOG)) {
+            disk.openOrCreate(LogFiles.file(directory, base, suffix)).close();
+            disk.syncDirectory(directory);
+        }
+        bases.add(0, base);
+        damaged = LogFiles.markedAsDamaged(disk.list(directory));
+    }
+
     /** Syncs the directory first, because a killed process may have left the name of the first remaining segment unsynced. */
     private void deleteBelowLogStart(List<Long> bases) throws IOException {
         if (startsWithDeletedSegment(bases)) {
@@ -170,7 +193,9 @@ public final class LogRecovery {
             }
             SegmentLoader.Loaded loaded = loader.load(base, trustedOffset, !haveEpochs, batch -> onBatch(batch, scan));
             // After a crash in its swap, a marked segment is whole, and needs new indexes.
-            if (!isLast && haveEpochs && damaged.contains(base) && !loaded.isWhole(bases.get(i + 1))) {
+            // An empty first segment hides no epoch of a later batch.
+            boolean keepsEpochs = haveEpochs || (i == 0 && loaded.segment().size() == 0);
+            if (!isLast && keepsEpochs && damaged.contains(base) && !loaded.isWhole(bases.get(i + 1))) {
                 loaded.segment().file().release();
                 closed.add(files.openDamagedSegment(base, unsynced));
                 continue;

@@ -21,7 +21,7 @@ public final class SegmentGaps {
 
     public static final String FIRST_SEGMENTS_REMEDY =
             "restore them, or move the partition's directory away if another replica is in sync."
-                    + " To continue without their records, see docs/manage/troubleshooting-files.md";
+                    + " To continue without their records, see docs/manage/troubleshooting.md#files-are-missing-or-damaged";
 
     private SegmentGaps() {}
 

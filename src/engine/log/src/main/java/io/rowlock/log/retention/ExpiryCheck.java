@@ -11,6 +11,8 @@ import java.io.IOException;
  *
  * <p>The check reads the records, unless the file's last write has itself expired and happened while batches were validated.
  * That exception is the steady state, so retention does not read everything once more. Serves one retention check of one log.
+ *
+ * <p>Records that cannot be read count as being as old as the last write to their file.
  */
 public final class ExpiryCheck {
 

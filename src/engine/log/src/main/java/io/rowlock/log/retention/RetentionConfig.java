@@ -10,8 +10,10 @@ import io.rowlock.log.LogCleanup;
  * @param millis {@code retention.ms}: the maximum age of a segment's newest record, or -1 for no limit
  * @param bytes {@code retention.bytes}: the maximum size of the log, or -1 for no limit
  * @param fileDeleteDelayMillis {@code file.delete.delay.ms}: how long the files of a deleted segment stay on disk
+ * @param hold delays only the limit on the age
  */
-public record RetentionConfig(boolean deleteEnabled, long millis, long bytes, long fileDeleteDelayMillis) {
+public record RetentionConfig(
+        boolean deleteEnabled, long millis, long bytes, long fileDeleteDelayMillis, ConsumerHold hold) {
 
     /** No limit. */
     public static final long UNLIMITED = -1;
@@ -27,5 +29,19 @@ public record RetentionConfig(boolean deleteEnabled, long millis, long bytes, lo
         if (millis < UNLIMITED || bytes < UNLIMITED || fileDeleteDelayMillis < 0) {
             throw new IllegalArgumentException("retention settings must be positive, or -1 for no limit");
         }
+    }
+
+    public RetentionConfig(boolean deleteEnabled, long millis, long bytes, long fileDeleteDelayMillis) {
+        this(deleteEnabled, millis, bytes, fileDeleteDelayMillis, ConsumerHold.NONE);
+    }
+
+    public RetentionConfig with(ConsumerHold other) {
+        return new RetentionConfig(deleteEnabled, millis, bytes, fileDeleteDelayMillis, other);
+    }
+
+    /** The maximum age of a segment or a chunk that ends before {@code endOffset}, or {@link Long#MAX_VALUE} for no limit. */
+    public long maxAgeMillis(long endOffset) {
+        long delay = hold.delayMillis(endOffset);
+        return millis == UNLIMITED || millis > Long.MAX_VALUE - delay ? Long.MAX_VALUE : millis + delay;
     }
 }

@@ -64,7 +64,7 @@ public final class RetentionPolicy {
         }
         if (config.deleteEnabled()) {
             gone = skipOverSizeLimit(gone, config.bytes());
-            gone = skipExpired(gone, config.millis(), nowMillis);
+            gone = skipExpired(gone, config, nowMillis);
         }
         int count = segments.segmentCount();
         return gone < count ? segments.segmentBaseOffset(gone) : segments.segmentEndOffset(count - 1);
@@ -93,14 +93,17 @@ public final class RetentionPolicy {
         return gone;
     }
 
-    private int skipExpired(int from, long millisMax, long nowMillis) throws IOException {
+    private int skipExpired(int from, RetentionConfig config, long nowMillis) throws IOException {
         int gone = from;
-        while (millisMax != RetentionConfig.UNLIMITED
-                && isDeletable(gone)
-                && nowMillis - segments.largestTimestamp(gone) > millisMax
-                && expiry.isExpired(gone, nowMillis - millisMax)) {
+        while (isDeletable(gone) && hasExpired(gone, config.maxAgeMillis(segments.segmentEndOffset(gone)), nowMillis)) {
             gone++;
         }
         return gone;
+    }
+
+    private boolean hasExpired(int i, long millisMax, long nowMillis) throws IOException {
+        return millisMax != Long.MAX_VALUE
+                && nowMillis - segments.largestTimestamp(i) > millisMax
+                && expiry.isExpired(i, nowMillis - millisMax);
     }
 }

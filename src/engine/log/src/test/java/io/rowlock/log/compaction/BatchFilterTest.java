@@ -6,6 +6,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rowlock.log.compaction.BatchFilter.Decision;
 import io.rowlock.log.producer.ProducerLastBatch;
+import io.rowlock.log.retention.ConsumerHold;
 import io.rowlock.protocol.record.BatchRewriter;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.InvalidRecordsException;
@@ -66,7 +67,7 @@ class BatchFilterTest {
     }
 
     private BatchFilter retention(long mappedUntil) {
-        return new BatchFilter(offsets, mappedUntil, transactions, Map.of(), NOW);
+        return new BatchFilter(offsets, mappedUntil, transactions, Map.of(), NOW, ConsumerHold.NONE);
     }
 
     private static List<Long> kept(BatchFilter retention, RecordBatch batch) throws InvalidRecordsException {
@@ -107,7 +108,8 @@ class BatchFilterTest {
         assertThat(kept(retention(100), batch)).as("no horizon yet").containsExactly(10L);
         assertThat(kept(retention(100), withHorizon(batch, NOW + 1))).containsExactly(10L);
         assertThat(kept(retention(100), withHorizon(batch, NOW))).isEmpty();
-        BatchFilter patient = new BatchFilter(offsets, 100, transactions, Map.of(), BatchFilter.NO_HORIZON_REACHED);
+        BatchFilter patient = new BatchFilter(
+                offsets, 100, transactions, Map.of(), BatchFilter.NO_HORIZON_REACHED, ConsumerHold.NONE);
         assertThat(kept(patient, withHorizon(batch, NOW))).containsExactly(10L);
         assertThat(patient.decide(withHorizon(marker(12, 7, 0), NOW))).isEqualTo(Decision.KEEP);
         map("a", 11);
@@ -152,7 +154,7 @@ class BatchFilterTest {
         RecordBatch commit = marker(12, 8, 1);
         Map<Long, ProducerLastBatch> tails =
                 Map.of(7L, new ProducerLastBatch(10, (short) 1), 8L, new ProducerLastBatch(-1, (short) 0));
-        BatchFilter retention = new BatchFilter(offsets, 100, transactions, tails, NOW);
+        BatchFilter retention = new BatchFilter(offsets, 100, transactions, tails, NOW, ConsumerHold.NONE);
         BatchFilter forgetful = retention(100);
         for (BatchFilter each : List.of(retention, forgetful)) {
             // The first of all begins an epoch.

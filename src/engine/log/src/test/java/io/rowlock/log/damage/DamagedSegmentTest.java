@@ -197,7 +197,7 @@ class DamagedSegmentTest {
     @ValueSource(longs = {2, 5})
     void aTransactionKeepsItsOutcomeIfItsMarkerIsDropped(long marker) throws IOException {
         SegmentRewriter rewriter =
-                SegmentRewriter.ofSegment(log.repair(), log.cleanup().captureCompaction(false), 0);
+                SegmentRewriter.ofSegment(log.repair(), log.cleanup().captureCompaction(false), 0, 0);
         for (RecordBatch batch : batches) {
             if (batch.baseOffset() == marker) {
                 rewriter.drop(marker, marker + 1);
@@ -284,7 +284,7 @@ class DamagedSegmentTest {
         append(Placeholders.empty(log.view(), 37).buffer());
         log.roll();
         SegmentRewriter rewriter = SegmentRewriter.ofSegment(
-                log.repair(), log.cleanup().captureCompaction(false), log.view().segmentIndexOf(36));
+                log.repair(), log.cleanup().captureCompaction(false), log.view().segmentIndexOf(36), 0);
         rewriter.append(batches.get(24));
         append(new EndTransactionMarker(false, 0).toBatch(8, (short) 0, 0));
 
@@ -391,7 +391,7 @@ class DamagedSegmentTest {
         log = open(37);
         int segment = log.view().segmentIndexOf(36);
         SegmentRewriter rewriter =
-                SegmentRewriter.ofSegment(log.repair(), log.cleanup().captureCompaction(false), segment);
+                SegmentRewriter.ofSegment(log.repair(), log.cleanup().captureCompaction(false), segment, 0);
         rewriter.drop(36, 37);
         swap(rewriter.finish());
         assertThat(LinkBoundary.of(firstBatchOf(segment))).isEqualTo(boundary);

@@ -24,6 +24,7 @@ import io.rowlock.testkit.SimRandom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -170,7 +171,7 @@ class AlteredDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLogWithoutItsFirstSegmentOpensOnlyAfterARepairOrADecision(boolean restores) throws IOException {
+    void aLogWithoutItsFirstSegmentAndItsEpochsOpensOnlyAfterARepairOrADecision(boolean restores) throws IOException {
         run(true);
         byte[] segment = disk.readAll(LogFiles.log(LOG, 0));
         remove("00000000000000000000.");
@@ -178,11 +179,11 @@ class AlteredDirectoryTest {
                         .run(any -> true, Runnable::run)
                         .toString())
                 .contains("below offset 10 are missing");
+        // A cleanup of old files removes these too.
+        remove(LogFiles.EPOCHS);
+        remove(LogFiles.METADATA);
         for (int start = 0; start < 2; start++) {
             assertThatThrownBy(() -> open(start())).hasMessageContaining("below offset 10 are missing");
-            // A cleanup of old files removes these too.
-            remove(LogFiles.EPOCHS);
-            remove(LogFiles.METADATA);
         }
         if (restores) {
             disk.replace(LogFiles.log(LOG, 0), segment);
@@ -192,28 +193,42 @@ class AlteredDirectoryTest {
         assertThat(open(start()).view().logStartOffset()).isEqualTo(restores ? 0 : 10);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void aRemovedFirstSegmentIsNoticedBeforeTheFirstRecoveryPoint(boolean restores) throws IOException {
+    @Test
+    void aRemovedFirstSegmentIsDamageEvenBeforeTheFirstRecoveryPoint() throws IOException {
         run(false);
         Objects.requireNonNull(open(start()).durability().captureSync()).run();
-        byte[] segment = disk.readAll(LogFiles.log(LOG, 0));
         remove("00000000000000000000.");
-        for (int start = 0; start < 2; start++) {
-            LogDirectory directory = start();
-            assertThatThrownBy(() -> open(directory)).hasMessageContaining("below offset 10 are missing");
-            directory.markCleanShutdown(1);
-        }
         assertThat(new DirectoryCheck(disk, ROOT)
                         .run(any -> true, Runnable::run)
                         .toString())
                 .contains("below offset 10 are missing");
-        if (restores) {
-            disk.replace(LogFiles.log(LOG, 0), segment);
-        } else {
-            remove(LogFiles.EPOCHS);
+        for (int start = 0; start < 2; start++) {
+            PartitionLog log = open(start());
+            List<Long> damaged = new ArrayList<>();
+            log.repair().damage().listen((base, finding) -> damaged.add(base));
+            assertThat(damaged).containsExactly(0L);
+            assertThat(log.view().logStartOffset()).isZero();
+            assertThat(log.view().logEndOffset()).isGreaterThan(20);
         }
-        assertThat(open(start()).view().logStartOffset()).isEqualTo(restores ? 0 : 10);
+        remove(LogFiles.EPOCHS);
+        assertThat(open(start()).view().logEndOffset()).isGreaterThan(20);
+    }
+
+    @Test
+    void missingFirstSegmentsWithoutAnySnapshotNeedADecision() throws IOException {
+        run(true);
+        remove("00000000000000000000.");
+        for (String name : disk.list(LOG)) {
+            if (name.endsWith(LogFiles.SNAPSHOT)) {
+                remove(name);
+            }
+        }
+        assertThatThrownBy(() -> open(start())).hasMessageContaining("so is the next producer snapshot");
+
+        remove("00000000000000000000.");
+        remove(LogFiles.EPOCHS);
+        CheckpointFile.write(disk, ROOT.resolve("recovery-point-offset-checkpoint"), Map.of(PARTITION, 0L));
+        assertThat(open(start()).view().logStartOffset()).isEqualTo(10);
     }
 
     @Test

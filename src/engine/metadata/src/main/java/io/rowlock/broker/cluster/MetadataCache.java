@@ -260,4 +260,9 @@ public final class MetadataCache {
             first = waiters.firstEntry();
         }
     }
+
+    /** The state of the polls. */
+    public OutageLogger outage() {
+        return outage;
+    }
 }

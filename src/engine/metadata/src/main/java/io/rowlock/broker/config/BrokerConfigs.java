@@ -294,6 +294,7 @@ public final class BrokerConfigs {
                 || DemotionSettings.contains(name)
                 || ScrubConfigs.contains(name)
                 || ErasureConfigs.contains(name)
+                || ContinuationConfigs.contains(name)
                 || OffsetsTopicConfigs.contains(name);
     }
 
@@ -301,6 +302,7 @@ public final class BrokerConfigs {
         List<Setting> all = new ArrayList<>(OWN);
         all.addAll(AuthorizationConfigs.ALL);
         all.addAll(BalancerConfigs.ALL);
+        all.addAll(ContinuationConfigs.ALL);
         all.addAll(DelegationTokenConfigs.ALL);
         all.addAll(DemotionSettings.ALL);
         all.addAll(GroupConfigs.brokerSettings());

@@ -127,6 +127,18 @@ public final class BrokerSettings {
         return layers.longOf(ErasureConfigs.INTERVAL_MS);
     }
 
+    public boolean initializesAddedPartitions() {
+        return layers.booleanOf(ContinuationConfigs.ADDED_PARTITIONS);
+    }
+
+    public long consumerStallTimeoutMs() {
+        return layers.longOf(ContinuationConfigs.STALL_TIMEOUT);
+    }
+
+    public boolean continuesRecreatedTopics() {
+        return layers.booleanOf(ContinuationConfigs.RECREATED_TOPICS);
+    }
+
     public boolean autoCreateTopicsEnable() {
         return layers.booleanOf(BrokerConfigs.AUTO_CREATE_TOPICS_ENABLE);
     }

@@ -66,6 +66,7 @@ public final class DeletionProtection {
                 .filter(each -> deletesSooner(each, value(each, before, broker), value(each, after, broker)))
                 .map(Setting::name)
                 .collect(Collectors.toCollection(ArrayList::new));
+        names.addAll(RetentionConsumers.of(before).shortenedIn(RetentionConsumers.of(after)));
         if (old.tiering().enabled() && !tiering.enabled()) {
             names.add(TieringConfigs.ENABLE.name());
         }

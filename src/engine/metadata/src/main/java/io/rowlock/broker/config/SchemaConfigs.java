@@ -59,6 +59,13 @@ public final class SchemaConfigs {
         return ALL.stream().anyMatch(setting -> setting.name().equals(name));
     }
 
+    /** Whether a topic with these settings has its keys or its values checked. */
+    public static boolean validatesAny(Map<String, String> configs) {
+        Function<Setting, String> values =
+                setting -> configs.getOrDefault(setting.name(), String.valueOf(setting.defaultValue()));
+        return Stream.of(KEY, VALUE).anyMatch(part -> part.rule(values).level() != SchemaRule.Level.NONE);
+    }
+
     static SchemaRule keyRule(Function<Setting, String> values) {
         return KEY.rule(values);
     }

@@ -266,6 +266,7 @@ public final class TopicConfigs {
                     STORED,
                     TieringConfigs.ALL,
                     SchemaConfigs.ALL,
+                    RetentionConsumers.ALL,
                     InactiveTopicConfigs.ALL,
                     List.of(DELETION_PROTECTION))
             .flatMap(List::stream)
@@ -324,6 +325,7 @@ public final class TopicConfigs {
     /** Whether Apache Kafka lacks the setting. DescribeConfigs lists it only for topics that set it. */
     public static boolean isRowlocks(String name) {
         return SchemaConfigs.contains(name)
+                || RetentionConsumers.isSetting(name)
                 || name.equals(TieringConfigs.OUTAGE_POLICY.name())
                 || name.equals(DELETION_PROTECTION.name());
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A topic's effective settings: its own values, then the broker's, then Kafka's defaults. Immutable. */
@@ -38,12 +39,15 @@ public final class TopicSettings {
     private final long fileDeleteDelayMs;
     private final boolean acceptsDeadLetters;
     private final TieringSettings tiering;
+    private final RetentionConsumers retentionConsumers;
     private final SchemaRule keySchemas;
     private final SchemaRule valueSchemas;
 
     /** From canonical values. */
     TopicSettings(Function<Setting, String> values) {
         tiering = TieringSettings.of(values);
+        retentionConsumers =
+                RetentionConsumers.of(RetentionConsumers.ALL.stream().collect(Collectors.toMap(Setting::name, values)));
         keySchemas = SchemaConfigs.keyRule(values);
         valueSchemas = SchemaConfigs.valueRule(values);
         segmentBytes = Integer.parseInt(values.apply(TopicConfigs.SEGMENT_BYTES));
@@ -139,6 +143,10 @@ public final class TopicSettings {
             }
         });
         return accepted;
+    }
+
+    public RetentionConsumers retentionConsumers() {
+        return retentionConsumers;
     }
 
     public TieringSettings tiering() {

@@ -162,6 +162,20 @@ public final class BrokerMetrics {
             "rowlock_outbox_backlog_records",
             "Outbox rows that wait for the relay, counted up to 100,000. Only the active node reports more than 0",
             "source");
+    public static final Metric CONSUMER_LAG = Metric.gauge(
+            "rowlock_consumer_lag_records",
+            "Offsets that a consumer of any kind has not processed. The first active node reports the 200 largest",
+            "consumer",
+            "topic",
+            "kind",
+            "source");
+    public static final Metric CONSUMER_LAG_SECONDS = Metric.gauge(
+            "rowlock_consumer_lag_seconds",
+            "Age of the oldest record that a consumer has not processed. The first active node reports the 200 largest",
+            "consumer",
+            "topic",
+            "kind",
+            "source");
     public static final Metric OUTBOX_AGE = Metric.gauge(
             "rowlock_outbox_backlog_age_seconds",
             "Age of the oldest waiting outbox row. Only the active node reports more than 0",
@@ -326,6 +340,8 @@ public final class BrokerMetrics {
                 OUTBOX_PARKED,
                 OUTBOX_SINK_PROBLEMS,
                 OUTBOX_SINK_PARKED,
+                CONSUMER_LAG,
+                CONSUMER_LAG_SECONDS,
                 LINK_LAG_RECORDS,
                 LINK_LAG_SECONDS,
                 LINK_PROBLEMS,

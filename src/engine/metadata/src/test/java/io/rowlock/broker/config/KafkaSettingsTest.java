@@ -69,6 +69,7 @@ class KafkaSettingsTest {
         assertThat(BrokerConfigs.all().stream()
                         .map(Setting::name)
                         .filter(name -> !ScrubConfigs.contains(name) && !ErasureConfigs.contains(name))
+                        .filter(name -> !ContinuationConfigs.contains(name))
                         .filter(name -> !BalancerConfigs.contains(name) && !OffsetsTopicConfigs.contains(name))
                         .filter(name -> !DemotionSettings.contains(name))
                         .filter(name -> !List.of(

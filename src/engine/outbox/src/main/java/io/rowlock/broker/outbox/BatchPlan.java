@@ -95,7 +95,7 @@ final class BatchPlan {
         return routed.keySet();
     }
 
-    /** Returns null if the row is rejected. */
+    /** Returns null if the row is rejected, or waits for its topic's restore. */
     private @Nullable PartitionId target(OutboxRow row, String name, @Nullable TopicInfo topic) {
         Principal principal = row.principal();
         Integer explicit = row.partition();
@@ -109,10 +109,15 @@ final class BatchPlan {
         } else if (TopicNames.isInternal(name)) {
             reject(row, ParkReason.INVALID, "Cannot append to internal topic " + name);
         } else if (topic == null) {
-            reject(
-                    row,
-                    ParkReason.UNKNOWN_TOPIC,
-                    "Topic " + name + " does not exist, and " + requestCreation(principal, name));
+            PartitionId lane = relayPartitions.laneUntilRestore(name, image);
+            if (lane == null) {
+                reject(
+                        row,
+                        ParkReason.UNKNOWN_TOPIC,
+                        "Topic " + name + " does not exist, and " + requestCreation(principal, name));
+            } else {
+                changes.held().add(new OutboxChanges.Held(row.id(), lane));
+            }
         } else if (row.lane() != null) {
             return row.lane();
         } else if (explicit == null) {

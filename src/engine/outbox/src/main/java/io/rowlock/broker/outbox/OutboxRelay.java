@@ -5,24 +5,34 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.NodeInfo;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.sink.SinkRunner;
 import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.TopicConsumers;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves one source on one node. It waits for the source's lease, then runs a {@link RelaySession}, and polls less often the longer
  * the outbox stays empty. Thread-safe.
+ *
+ * <p>The relay replaces its connection to an attached database every 10 s, because a smart shutdown of PostgreSQL waits
+ * for open sessions. It keeps the old connection if the server has no free one. With several hosts in the URL, it can
+ * tell that only for the last one.
  */
 public final class OutboxRelay {
     private static final System.Logger LOG = System.getLogger(OutboxRelay.class.getName());
@@ -50,6 +60,9 @@ public final class OutboxRelay {
     private final SinkRunner sinks;
     private final RelayPace pace;
     private final OutageLogger outage;
+    /** Takes the failures while this node has had no work in the cluster's database, whose operator may not use this feature. */
+    private final OutageLogger idleOutage;
+
     private final LongAdder relayedRows = new LongAdder();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
@@ -77,6 +90,9 @@ public final class OutboxRelay {
         this.pace = new RelayPace(environment.clock());
         this.sinks = new SinkRunner(name, source.sinks(), environment, sinkThread);
         this.outage = new OutageLogger(environment.clock(), LOG, "Relaying outbox " + name);
+        this.idleOutage = name.equals(OutboxSource.CLUSTER)
+                ? new OutageLogger(environment.clock(), LOG, "Polling the cluster's database")
+                : outage;
         this.reconnectedNanos = environment.clock().monotonicNanos();
         this.activeNanos = environment.clock().monotonicNanos() - POLL_INTERVAL_MAX.toNanos() * IDLE_DIVISOR;
     }
@@ -223,11 +239,13 @@ public final class OutboxRelay {
     private void succeeded() {
         failing = false;
         outage.succeeded();
+        idleOutage.succeeded();
     }
 
     private CompletionStage<Duration> recover(Throwable failure) {
         failing = true;
-        outage.failed(failure);
+        boolean idle = relayedRows.sum() == 0 && backlog.rows() == 0;
+        (idle ? idleOutage : outage).failed(failure);
         RelaySession failed = session;
         if (failed != null) {
             pace.onFailure();
@@ -243,6 +261,28 @@ public final class OutboxRelay {
         session = null;
         sinks.setActive(false);
         backlog = OutboxSource.Backlog.NONE;
+    }
+
+    /** See {@link OutboxSource#consumersOf}. Takes as long as the source does, and may never complete after a stop. */
+    public CompletionStage<TopicConsumers> consumersOf(Set<String> topics) {
+        return query(() -> source.consumersOf(topics));
+    }
+
+    /** See {@link OutboxSource#progress}. It completes as {@link #consumersOf} does. */
+    public CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
+        return query(() -> source.progress(name, topics));
+    }
+
+    /** The first attempt fails if the database has restarted since the connection's last use. */
+    private <T> CompletionStage<T> query(Supplier<CompletionStage<T>> query) {
+        return CompletableFuture.completedFuture(query)
+                .thenComposeAsync(Supplier::get, thread)
+                .exceptionallyComposeAsync(stale -> query.get(), thread);
+    }
+
+    /** Whether its last attempt to use the source has failed, which it reports itself. */
+    public boolean isFailing() {
+        return failing;
     }
 
     /** Writes the relay's metrics to {@code sink}. */
@@ -266,6 +306,14 @@ public final class OutboxRelay {
                             .anyMatch(topic -> LinkedTopic.isLinked(topic.configs()));
             alerts.report(onStandby ? AlertKind.RISKY_SETTING : AlertKind.OUTBOX_FAILING, outage);
             sinks.report(alerts);
+            String exposed = backlog.exposedFunctions();
+            if (!exposed.isEmpty()) {
+                alerts.report(
+                        AlertKind.SQL_RIGHTS,
+                        "",
+                        "In database " + name + ", PUBLIC may execute functions that need rowlock.grant_access: "
+                                + exposed + ".");
+            }
         }
     }
 }

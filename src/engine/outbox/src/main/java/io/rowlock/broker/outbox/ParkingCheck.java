@@ -13,6 +13,9 @@ import java.util.concurrent.Executor;
 /**
  * Decides when rejected rows are parked. The node's metadata may lag behind a new topic, partition, ACL or setting. A row is
  * therefore parked only if it is rejected again after a refresh of the metadata. Confined to the relay's thread.
+ *
+ * <p>Later rows of the same topic wait for that refresh. While the cluster's database is down, such rows can fill a
+ * read, and so stop their source.
  */
 final class ParkingCheck {
     private static final System.Logger LOG = System.getLogger(ParkingCheck.class.getName());

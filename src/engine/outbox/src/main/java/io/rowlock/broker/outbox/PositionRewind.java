@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.ports.async.Stages;
@@ -29,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A backup ends at offset 100, and the database survives with position 150. The restored topic gives offsets 100 to 149 to new records,
  * which {@code rowlock.consume} would take for processed.
+ *
+ * <p>The former cluster may still run after the divergence, so a newer position can belong to it too. Such a position
+ * is lowered if its epoch is from before a restore. During the first day, it is also lowered if it has no epoch and
+ * lies beyond the log end. The relay then cannot start without the leaders of those partitions.
  */
 final class PositionRewind {
 
@@ -69,7 +74,9 @@ final class PositionRewind {
                 .thenComposeAsync(
                         page -> page.isEmpty()
                                 ? CompletableFuture.completedFuture(null)
-                                : rewind(page).thenComposeAsync(done -> rewindAfter(page.get(page.size() - 1)), thread),
+                                : rewind(page)
+                                        .thenComposeAsync(done -> moveToRestoredTopics(page), thread)
+                                        .thenComposeAsync(done -> rewindAfter(page.get(page.size() - 1)), thread),
                         thread);
     }
 
@@ -111,6 +118,21 @@ final class PositionRewind {
                                         },
                                         thread)))
                 .thenCompose(checked -> lower(lowered));
+    }
+
+    /** A restored topic has the same offsets under a new id. A reset to the same offset removes the old id, which consumers would fail on. */
+    private CompletionStage<Void> moveToRestoredTopics(List<ConsumerPosition> positions) {
+        Map<ConsumerPosition, Long> moved = new LinkedHashMap<>();
+        for (ConsumerPosition position : positions) {
+            TopicInfo topic = environment.image().get().topic(position.topic());
+            RestoredTopic restored = topic == null ? null : RestoredTopic.of(topic.configs());
+            if (restored != null
+                    && restored.formerId().equals(position.topicId())
+                    && position.nextOffset() <= restored.end(position.partition())) {
+                moved.put(position, position.nextOffset());
+            }
+        }
+        return moved.isEmpty() ? CompletableFuture.completedFuture(null) : source.resetPositions(moved);
     }
 
     private static boolean mayHavePassed(ConsumerPosition position, Divergence divergence) {
@@ -179,6 +201,7 @@ final class PositionRewind {
         return new Loss(
                 "outbox " + name,
                 position.topic(),
+                List.of(position.partition()),
                 "A restore or a failover has lost the offsets " + end + " to " + (position.nextOffset() - 1)
                         + " of partition " + position.topic() + "-" + position.partition() + ". Database " + name
                         + " keeps their effects, and the position of group " + position.group() + " is lowered to "

@@ -7,6 +7,9 @@ import java.time.Duration;
 /**
  * Adapts a relay to a slow database or network. It outlasts the sessions, which would otherwise all fail at the same step.
  * Confined to the relay's thread.
+ *
+ * <p>After a slow read or a failed round, the next read has half the size, and fast reads let it grow again. If more
+ * than 3 s pass between two writes, the lease grows, and so does the time of a takeover.
  */
 final class RelayPace {
     private static final Duration SLOW_READ = Duration.ofSeconds(2);

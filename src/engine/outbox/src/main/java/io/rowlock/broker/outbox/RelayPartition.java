@@ -11,7 +11,13 @@ import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** The relay's state of one partition: its unconfirmed batch, its log position, and whether rows are held for it. */
+/**
+ * The relay's state of one partition: its unconfirmed batch, its log position, and whether rows are held for it.
+ *
+ * <p>A stored batch is cancelled only if its single request certainly wrote nothing. The token then proves that no
+ * other relay has seen the batch. If a batch may have been written and cannot be sent again, its rows are parked as
+ * {@code OUTCOME_UNKNOWN}.
+ */
 final class RelayPartition {
     /** A leader waits this long for replication before it responds. A partition that needs longer is served in the background. */
     static final Duration APPEND_WAIT = Duration.ofMillis(100);

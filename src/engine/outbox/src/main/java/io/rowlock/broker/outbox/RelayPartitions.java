@@ -2,27 +2,48 @@ package io.rowlock.broker.outbox;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** The partitions that are blocked or were written recently. Confined to the relay's thread. */
+/**
+ * The partitions that are blocked or were written recently. Confined to the relay's thread.
+ *
+ * <p>Held rows stay in their lane when partitions are added to their topic.
+ */
 final class RelayPartitions {
     private final Clock clock;
 
     /** A partition that is read moves to the end, so that all get their turn. */
     private final Map<PartitionId, RelayPartition> byId = new LinkedHashMap<>();
 
-    RelayPartitions(Clock clock) {
+    private final TopicService topics;
+
+    /** By name, the former ids of the deleted topics whose rows wait for a restore. */
+    private final Map<String, UUID> awaitingRestore = new TreeMap<>();
+
+    RelayPartitions(Clock clock, TopicService topics) {
+        this.topics = topics;
         this.clock = clock;
     }
 
     /** Returns the state of the partition, and creates it if necessary. */
     RelayPartition get(PartitionId id) {
         return byId.computeIfAbsent(id, any -> new RelayPartition(id, clock.monotonicNanos()));
+    }
+
+    /** Returns the lane in which a missing topic's rows wait without delaying other topics, or null if it awaits no restore. */
+    @Nullable
+    PartitionId laneUntilRestore(String topic, MetadataImage image) {
+        UUID formerId = awaitingRestore.computeIfAbsent(topic, name -> topics.awaitRestore(name, image));
+        return formerId == null ? null : new PartitionId(formerId, 0);
     }
 
     boolean isBlocked(PartitionId id) {
@@ -49,6 +70,12 @@ final class RelayPartitions {
                 byId.remove(relayPartition.id);
             }
         }
+        new TreeMap<>(awaitingRestore).forEach((name, formerId) -> {
+            if (!formerId.equals(topics.awaitRestore(name, image))) {
+                changes.released().add(new PartitionId(formerId, 0));
+                awaitingRestore.remove(name);
+            }
+        });
         return confirmed;
     }
 

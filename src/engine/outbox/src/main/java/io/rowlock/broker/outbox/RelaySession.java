@@ -92,7 +92,7 @@ final class RelaySession {
         this.environment = environment;
         this.thread = thread;
         this.relayedRows = relayedRows;
-        this.relayPartitions = new RelayPartitions(environment.clock());
+        this.relayPartitions = new RelayPartitions(environment.clock(), environment.autoCreation());
         this.leaders = new LeaderClient(environment, pace.appends, thread);
         this.positions = new PositionRewind(name, source, environment, thread);
         this.rejections = new ParkingCheck(environment, thread);

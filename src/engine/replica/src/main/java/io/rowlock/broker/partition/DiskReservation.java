@@ -24,14 +24,14 @@ final class DiskReservation {
 
     /** Reserves {@code bytes}. Returns null on success, otherwise the error message for the producer. */
     @Nullable
-    String reserve(int bytes) {
+    String reserve(int bytes, boolean asInSyncFollower) {
         if (paused) {
             if (owner.nowNanos() - pausedSince < PAUSE.toNanos()) {
                 return "the node's disk is full";
             }
             paused = false;
         }
-        if (!reserve.tryReserve(bytes)) {
+        if (!(asInSyncFollower ? reserve.tryReserveInSync(bytes) : reserve.tryReserve(bytes))) {
             return reserve.rejectionMessage();
         }
         reservedBytes += bytes;

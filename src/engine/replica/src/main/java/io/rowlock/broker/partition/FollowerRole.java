@@ -120,16 +120,21 @@ final class FollowerRole implements Role {
     }
 
     /**
-     * Completes with the unchanged position after a delay, once {@code bytes} fit on the disk. The records are then
-     * fetched again.
+     * Completes with the unchanged position after a delay, so that the records are fetched again. If {@code bytes} do not fit on the disk,
+     * it waits longer, but not for ever: only a fetch brings the log start offset that makes room.
      */
     private void completeAfterDelay(CompletableFuture<FollowResult> done, int bytes) {
+        completeAfterDelay(done, bytes, environment.reserve().scheduleRefetch(bytes));
+    }
+
+    private void completeAfterDelay(CompletableFuture<FollowResult> done, int bytes, long refetchNanos) {
         partition.schedule(RETRY_DELAY, () -> {
             if (done.isDone()) {
                 return;
             }
-            if (log.rollingBack() || (bytes > 0 && !hasSpace(bytes))) {
-                completeAfterDelay(done, bytes);
+            if (log.rollingBack()
+                    || (bytes > 0 && partition.owner().nowNanos() - refetchNanos < 0 && !hasSpace(bytes))) {
+                completeAfterDelay(done, bytes, refetchNanos);
             } else {
                 whenConfirmed(done);
             }
@@ -137,7 +142,7 @@ final class FollowerRole implements Role {
     }
 
     private boolean hasSpace(int bytes) {
-        boolean reserved = log.reserveSpace(bytes) == null;
+        boolean reserved = log.reserveAsFollower(bytes, partition.isInSync());
         if (reserved) {
             log.releaseSpace(bytes);
         }
@@ -176,7 +181,11 @@ final class FollowerRole implements Role {
 
     private void write(CompletableFuture<FollowResult> done, ByteBuf records, LeaderOffsets leaderOffsets) {
         int bytes = records.readableBytes();
-        if (log.reserveSpace(bytes) != null || !log.appendAsFollower(records)) {
+        // Before the append, because that may fail for as long as the deleted records take the space.
+        if (leaderOffsets.logStartOffset() > log.startOffset()) {
+            adopt(leaderOffsets);
+        }
+        if (!log.reserveAsFollower(bytes, partition.isInSync()) || !log.appendAsFollower(records)) {
             completeAfterDelay(done, bytes);
         } else {
             if (rejections != null) {
@@ -204,12 +213,16 @@ final class FollowerRole implements Role {
     /** Applies the leader's high watermark and log start offset, and completes with the next fetch position. */
     void applyLeaderOffsets(CompletableFuture<FollowResult> done, LeaderOffsets leaderOffsets) {
         pending.add(done);
+        adopt(leaderOffsets);
+        whenConfirmed(done);
+    }
+
+    private void adopt(LeaderOffsets leaderOffsets) {
         partition.setLeaderHighWatermark(leaderOffsets.highWatermark());
         long highWatermark =
                 Math.max(published.get().highWatermark(), Math.min(leaderOffsets.highWatermark(), log.endOffset()));
         publishView(highWatermark, false);
         maybeRaiseLogStart(Math.min(leaderOffsets.logStartOffset(), highWatermark));
-        whenConfirmed(done);
     }
 
     private void maybeRaiseLogStart(long start) {

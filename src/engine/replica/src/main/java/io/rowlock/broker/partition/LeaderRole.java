@@ -156,7 +156,11 @@ final class LeaderRole implements Role {
             return false;
         }
         if (result instanceof StageResult.Staged staged) {
-            partition.traffic().recordIn(staged.lastOffset() - staged.baseOffset() + 1, bytes);
+            long records = staged.lastOffset() - staged.baseOffset() + 1;
+            partition.traffic().recordIn(records, bytes);
+            if (append.origin() != AppendOrigin.COORDINATOR) {
+                partition.traffic().writers().record(append.writer(), records);
+            }
         }
         appends.addStaged(append);
         return true;
@@ -369,7 +373,12 @@ final class LeaderRole implements Role {
         long now = partition.owner().nowNanos();
         proposeIsr(
                 caughtUpFollowers(),
-                followers.lagging(isr.committedIsr(), environment.nodeId(), log.endOffset(), now, lagNanosMax));
+                followers.lagging(
+                        isr.committedIsr(),
+                        environment.nodeId(),
+                        log.endOffset(),
+                        now,
+                        node -> Demotion.lagNanosMax(environment.demotion().apply(node), lagNanosMax)));
         if (assignment.isReassigning() && isr.committedIsr().containsAll(assignment.targetReplicas())) {
             // All target replicas are in the ISR, yet the reassignment is open. An ISR change makes the store check it
             // again.
@@ -418,7 +427,7 @@ final class LeaderRole implements Role {
         if (isr.committedIsr().size() >= Demotion.isrFloor(minIsr)) {
             // Even a proposal that the store rejects would make acknowledgements wait for the sick replica.
             List<Integer> candidates = List.copyOf(caughtUp);
-            caughtUp.removeIf(node -> environment.demoted().test(node)
+            caughtUp.removeIf(node -> environment.demotion().apply(node) != null
                     && !Demotion.completesReassignment(
                             assignment,
                             node,

@@ -12,12 +12,15 @@ import io.rowlock.broker.partition.remote.EvictedProducers;
 import io.rowlock.broker.partition.remote.PartitionRead;
 import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.storage.CompactionState;
+import io.rowlock.broker.partition.storage.ConsumedOffset;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.retention.ConsumerHold;
+import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,7 +54,9 @@ public final class Partition {
     private final PartitionOwner owner;
     private final PublishedView published = new PublishedView();
     private final FollowerLog followerLog;
+    private final ConsumedOffset consumed = new ConsumedOffset();
     private volatile PartitionSettings settings;
+    private volatile String offlineCause = "";
     /** The high watermark in the leader's last fetch response, or 0 before the first one. */
     private volatile long leaderHighWatermark;
 
@@ -94,6 +99,31 @@ public final class Partition {
 
     public PartitionKey key() {
         return key;
+    }
+
+    /** Why the replica has last gone offline, or empty. Any thread. */
+    public String offlineCause() {
+        return offlineCause;
+    }
+
+    void setOfflineCause(String cause) {
+        offlineCause = cause;
+    }
+
+    /** Any thread. */
+    public ConsumedOffset consumed() {
+        return consumed;
+    }
+
+    /** What the topic's {@code retention.consumers} hold now. Any thread. */
+    public ConsumerHold hold() {
+        return consumed.holdFor(settings.consumers());
+    }
+
+    /** The limits by which the leader and the bucket delete records now. Any thread. */
+    public RetentionConfig retention() {
+        PartitionSettings current = settings;
+        return current.log().retention().with(consumed.holdFor(current.consumers()));
     }
 
     /** The traffic counters of the topic on this node. Any thread. */
@@ -327,6 +357,10 @@ public final class Partition {
     @Nullable
     FollowerRole followerRole() {
         return roles.activeFollower();
+    }
+
+    boolean isInSync() {
+        return roles.isInSync();
     }
 
     /** See {@link RoleManager#isFullyReplicated}. False also while another replica repairs its log from this one. */

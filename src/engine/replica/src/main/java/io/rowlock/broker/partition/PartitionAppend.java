@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.netty.buffer.ByteBuf;
+import io.rowlock.broker.partition.metrics.TopicWriter;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.transaction.TransactionalWrite;
 import io.rowlock.log.AppendOrigin;
@@ -25,6 +26,7 @@ public final class PartitionAppend {
     private final Consumer<AppendOutcome> completion;
     private Object connection = this;
     private AppendOrigin origin = AppendOrigin.CLIENT;
+    private TopicWriter writer = TopicWriter.OTHERS;
 
     /** Null unless the batch is transactional. */
     private @Nullable TransactionalWrite transaction;
@@ -62,6 +64,15 @@ public final class PartitionAppend {
     public void setSource(Object from, @Nullable TransactionalWrite write) {
         connection = from;
         transaction = write;
+    }
+
+    /** Names the writer for the topic's traffic counters. Call it before {@link PartitionOwner#append}. */
+    public void setWriter(TopicWriter from) {
+        writer = from;
+    }
+
+    TopicWriter writer() {
+        return origin == AppendOrigin.LINK ? TopicWriter.LINK : writer;
     }
 
     Object connection() {

@@ -7,9 +7,9 @@ import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.PartitionLog;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.ports.DiskFullException;
+import io.rowlock.ports.async.OutageLogger;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +81,8 @@ final class PartitionLifecycle {
      */
     void onOpenFailedForDiskSpace(DiskFullException cause, Runnable retry) {
         partition.owner().assertOwned();
+        partition.setOfflineCause("cannot open its log: " + OutageLogger.reason(cause)
+                + ". It opens when the disk has free space and inodes");
         if (!isOffline()) {
             LOG.log(
                     System.Logger.Level.ERROR,
@@ -106,12 +108,13 @@ final class PartitionLifecycle {
      */
     void fail(String what, Throwable cause) {
         partition.owner().assertOwned();
+        String reason = what + ": " + OutageLogger.reason(cause);
+        partition.setOfflineCause(reason);
         LOG.log(
                 System.Logger.Level.ERROR,
-                "Partition {0} is offline: {1}: {2}. {3}",
+                "Partition {0} is offline: {1}. {2}",
                 partition,
-                what,
-                Objects.requireNonNullElse(cause.getMessage(), cause.toString()),
+                reason,
                 cause instanceof CorruptLogException corrupt
                         ? corrupt.advice()
                         : "Check the disk, then restart the node to recover the partition.");

@@ -87,8 +87,9 @@ public final class PartitionLogManager {
      *
      * @param failedBefore whether the metadata lists the replica as offline, possibly from an earlier process; recovery
      *     then does not trust the page cache
+     * @param firstOffset where a new log begins
      */
-    CompletableFuture<Void> open(Partition partition, boolean failedBefore) {
+    CompletableFuture<Void> open(Partition partition, boolean failedBefore, long firstOffset) {
         progress.requested();
         return inOrder(partition.key(), executor -> {
                     long scannedBytes = 0;
@@ -104,6 +105,7 @@ public final class PartitionLogManager {
                         PartitionLog log =
                                 openLog(partition.key(), partition.settings().log());
                         scannedBytes = log.scannedBytes();
+                        skipTo(log, firstOffset);
                         markOpen(partition.key());
                         long highWatermark = directory.registry().highWatermark(directoryOf(partition.key()));
                         return partition
@@ -116,7 +118,8 @@ public final class PartitionLogManager {
                                         partition,
                                         () -> partition
                                                 .lifecycle()
-                                                .onOpenFailedForDiskSpace(e, () -> openAgain(partition, failedBefore)));
+                                                .onOpenFailedForDiskSpace(
+                                                        e, () -> openAgain(partition, failedBefore, firstOffset)));
                     } catch (IOException | RuntimeException e) {
                         return partition.owner().run(partition, () -> partition.fail("cannot open its log", e));
                     } finally {
@@ -128,9 +131,22 @@ public final class PartitionLogManager {
                         partition.owner().run(partition, () -> partition.fail("cannot open its log", failure)));
     }
 
-    private void openAgain(Partition partition, boolean failedBefore) {
+    private void openAgain(Partition partition, boolean failedBefore, long firstOffset) {
         // The partition receives the result, and no caller waits for it.
-        var unused = open(partition, failedBefore);
+        var unused = open(partition, failedBefore, firstOffset);
+    }
+
+    /** Every start checks this, because a crash can leave a new log at offset 0. */
+    private static void skipTo(PartitionLog log, long firstOffset) throws IOException {
+        long end = log.view().logEndOffset();
+        if (end < firstOffset && log.view().logStartOffset() == end) {
+            try {
+                log.truncateFullyAndStartAt(firstOffset);
+            } catch (IOException e) {
+                log.close(false);
+                throw e.getCause() instanceof DiskFullException full ? full : e;
+            }
+        }
     }
 
     private PartitionLog openLog(PartitionKey key, LogConfig config) throws IOException {

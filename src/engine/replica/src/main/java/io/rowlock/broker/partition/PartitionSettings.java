@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.config.RetentionConsumers;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param compaction null unless {@code cleanup.policy} includes {@code compact}
  * @param link null unless a link copies the topic, or has copied it
  * @param sealed whether an operator has stopped the writes of producers
+ * @param consumers those that retention waits for
  */
 public record PartitionSettings(
         RecordBatchValidator validator,
@@ -30,12 +32,13 @@ public record PartitionSettings(
         @Nullable CompactionConfig compaction,
         @Nullable LinkedTopic link,
         boolean sealed,
-        RemoteConfig remote) {
+        RemoteConfig remote,
+        RetentionConsumers consumers) {
     /** These settings without the topic's schema validation. */
     public PartitionSettings withoutSchemaCheck() {
         RecordContentValidator unchecked = new RecordContentValidator(
                 records.maxBatchBytes(), records.timestamps(), records.keyRequired(), records.compression());
         return new PartitionSettings(
-                validator, unchecked, minInSyncReplicas, flushPolicy, log, compaction, link, sealed, remote);
+                validator, unchecked, minInSyncReplicas, flushPolicy, log, compaction, link, sealed, remote, consumers);
     }
 }

@@ -1,13 +1,15 @@
 package io.rowlock.broker.partition;
 
+import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.metrics.ReplicaMetrics;
 import io.rowlock.broker.partition.remote.RemoteLogs;
 import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.partition.storage.UnsyncedAckGate;
 import java.util.concurrent.Executor;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that all replicas of a node share.
@@ -21,7 +23,7 @@ import java.util.function.LongPredicate;
  * @param logStarts advances log start offsets durably
  * @param metrics counts the work of all replicas
  * @param unsyncedAcks decides whether records may be acknowledged before they are synced
- * @param demoted tests whether a node is demoted
+ * @param demotion returns why a node is demoted, or null
  */
 public record ReplicaEnvironment(
         int nodeId,
@@ -34,5 +36,5 @@ public record ReplicaEnvironment(
         ReplicaMetrics metrics,
         UnsyncedAckGate unsyncedAcks,
         RemoteLogs remote,
-        IntPredicate demoted,
+        IntFunction<Demotion.@Nullable Cause> demotion,
         DamageReports damage) {}

@@ -173,7 +173,12 @@ final class ReplicaLog {
     /** Reserves disk space. Returns null on success, otherwise the error message for the producer. */
     @Nullable
     String reserveSpace(int bytes) {
-        return reservation.reserve(bytes);
+        return reservation.reserve(bytes, false);
+    }
+
+    /** Returns whether it has reserved the space. */
+    boolean reserveAsFollower(int bytes, boolean isInSync) {
+        return reservation.reserve(bytes, isInSync) == null;
     }
 
     /** Releases reserved bytes that will not be written. */

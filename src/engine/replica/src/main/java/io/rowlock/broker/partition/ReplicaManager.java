@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.UncleanPartitions;
+import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.metrics.TrafficByTopic;
@@ -212,6 +213,7 @@ public final class ReplicaManager {
             long brokerEpoch,
             boolean keepFiles) {
         PartitionSettings topicSettings = settings.apply(topic);
+        TopicStart start = TopicStart.of(topic.configs());
         List<PartitionInfo> applied =
                 before != null && before.configs().equals(topic.configs()) ? before.partitions() : List.of();
         @Nullable Partition[] held = replicas.getOrDefault(topic.id(), new Partition[0]);
@@ -223,7 +225,10 @@ public final class ReplicaManager {
                 if (partition == null) {
                     partition = create(topic, info.index(), topicSettings);
                     next[info.index()] = partition;
-                    changes.add(logs.open(partition, info.offlineReplicas().contains(environment.nodeId())));
+                    changes.add(logs.open(
+                            partition,
+                            info.offlineReplicas().contains(environment.nodeId()),
+                            start.offset(info.index())));
                 } else if (info.index() < applied.size()
                         && applied.get(info.index()).equals(info)) {
                     continue;
@@ -288,9 +293,9 @@ public final class ReplicaManager {
         environment.metrics().read(sink);
     }
 
-    /** Reports the traffic counters alone. Visits no partition. */
-    public void readTraffic(MetricSink sink) {
-        traffic.read(sink, Map.of());
+    /** The traffic counters of all topics. Any thread. */
+    public TrafficByTopic traffic() {
+        return traffic;
     }
 
     /** Every replica on this node. */

@@ -186,4 +186,8 @@ final class RoleManager {
             ended.end(error, reason);
         }
     }
+
+    boolean isInSync() {
+        return assignment != null && assignment.inSyncReplicas().contains(environment.nodeId());
+    }
 }

@@ -26,7 +26,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Repairs the damaged segments of this node one at a time, retries failed attempts, and reports what is left. Thread-safe. */
+/**
+ * Repairs the damaged segments of this node one at a time, retries failed attempts, and reports what is left.
+ * Thread-safe.
+ *
+ * <p>A leader with damage hands over its leadership at most once a minute, and only once for records without a copy. If
+ * all replicas are damaged, the leadership would otherwise circle.
+ */
 public final class ReplicaRepairs implements DamageReports.Listener {
     private static final System.Logger LOG = System.getLogger(ReplicaRepairs.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

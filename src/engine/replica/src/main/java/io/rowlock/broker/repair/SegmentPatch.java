@@ -25,6 +25,7 @@ final class SegmentPatch {
     private final Executor thread;
     private final Set<String> used = new LinkedHashSet<>();
     private OffsetSpan lost = OffsetSpan.NONE;
+    private long addedBytes;
 
     SegmentPatch(Partition partition, LogView view, List<CopySource> sources, boolean compacted, Executor thread) {
         this.partition = partition;
@@ -64,6 +65,7 @@ final class SegmentPatch {
                 .run(thread)
                 .thenApply(copy -> {
                     used.addAll(copy.usedSources());
+                    addedBytes += Math.max(0, copy.bytes() - range.bytes());
                     lost = lost.with(lostBy(copy, range));
                     return true;
                 });
@@ -85,6 +87,11 @@ final class SegmentPatch {
     /** Two compactions can keep different records of the same size, so a compacted copy needs more evidence than its size. */
     private boolean isOriginal(RangeCopy copy, DamagedRange range) {
         return copy.bytes() == range.bytes() && (!compacted || copy.missing().isEmpty() || copy.matchesRemains());
+    }
+
+    /** By how much the copies exceed the damaged bytes, as for a missing file. */
+    long addedBytes() {
+        return addedBytes;
     }
 
     String origin() {

@@ -28,7 +28,16 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One attempt to repair one segment. It changes the log only by swapping in verified and synced files. */
+/**
+ * One attempt to repair one segment. It changes the log only by swapping in verified and synced files.
+ *
+ * <p>A dry run precedes each rewrite, or each retry without a copy would write a segment. Records count as lost only if
+ * all replicas and the bucket have responded. An operator could otherwise drop records that a stopped node has.
+ *
+ * <p>When it copies all closed segments of a compacted log, the source keeps its tombstones until a minute after the
+ * last read. The replica could otherwise copy a value and miss its tombstone. All segments are swapped at once, because
+ * a crash would otherwise leave a mix of two compactions.
+ */
 final class SegmentRepair {
     private static final System.Logger LOG = System.getLogger(SegmentRepair.class.getName());
     private static final Duration COMMIT_POLL = Duration.ofMillis(100);
@@ -139,23 +148,24 @@ final class SegmentRepair {
     }
 
     private CompletionStage<Outcome> patch(List<CopySource> order, Predicate<OffsetSpan> acceptable) {
-        return access.withSegments(input -> new SegmentPatch(partition, input.view(), order, compacted, node.thread())
-                .dryRun(ranges)
-                .thenCompose(span -> {
-                    lost = span;
-                    return acceptable.test(span)
-                            ? writePatch(input, order)
-                            : CompletableFuture.completedFuture(Outcome.NO_COPY);
-                }));
+        return access.withSegments(input -> {
+            SegmentPatch trial = new SegmentPatch(partition, input.view(), order, compacted, node.thread());
+            return trial.dryRun(ranges).thenCompose(span -> {
+                lost = span;
+                return acceptable.test(span)
+                        ? writePatch(input, order, trial.addedBytes())
+                        : CompletableFuture.completedFuture(Outcome.NO_COPY);
+            });
+        });
     }
 
-    private CompletionStage<Outcome> writePatch(CompactionInput input, List<CopySource> order) {
+    private CompletionStage<Outcome> writePatch(CompactionInput input, List<CopySource> order, long addedBytes) {
         require(lost.isEmpty() || node.isFeatureEnabled(), RepairContext.FEATURE_DISABLED);
         int segment = input.view().segmentIndexOf(baseOffset);
         require(segment < input.view().segmentCount() - 1, "the log has changed meanwhile");
         SegmentPatch patch = new SegmentPatch(partition, input.view(), order, compacted, node.thread());
         return rewrite(
-                        () -> SegmentRewriter.ofSegment(log.repair(), input, segment),
+                        () -> SegmentRewriter.ofSegment(log.repair(), input, segment, addedBytes),
                         target -> patch.write(segment, target).thenCompose(span -> {
                             require(span.equals(lost), "the damage or its copies have changed meanwhile");
                             return span.isEmpty()
@@ -169,6 +179,7 @@ final class SegmentRepair {
         Loss loss = new Loss(
                 "a repair",
                 partition.key().topic(),
+                List.of(partition.key().index()),
                 "An operator has dropped the damaged records among the " + lost + " of partition " + partition + "."
                         + (inferred
                                 ? " Transactions that were open there count as committed, unless the transaction index lists them as aborted."

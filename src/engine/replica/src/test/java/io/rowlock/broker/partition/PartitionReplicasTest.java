@@ -621,8 +621,12 @@ class PartitionReplicasTest {
         get(fromLeader(follower, 4, sent(0, 4, 1), 0, 0));
         sim.disk.setCapacity(1);
         CompletionStage<FollowResult> refused = fromLeader(follower, 4, sent(1, 4, 1), 0, 0);
-        sim.pass(Duration.ofSeconds(5));
+        sim.pass(Duration.ofMillis(500));
         assertThat(refused.toCompletableFuture()).isNotDone();
+        sim.pass(Duration.ofSeconds(5));
+        assertThat(refused.toCompletableFuture())
+                .as("the next fetch, which brings the log start")
+                .isCompleted();
         sim.disk.setCapacity(Long.MAX_VALUE);
         sim.pass(Duration.ofSeconds(5));
         assertThat(get(refused)).isEqualTo(at(4, 1, 4));

@@ -214,6 +214,7 @@ public final class ReplicaSimulation {
                 () -> alive.getAsBoolean() ? node.brokerEpoch : 0,
                 () -> 3,
                 store.asSeenBy(node.id, alive),
+                node.sim.clock,
                 node.sim.scheduler);
         node.sim.start();
         register(node);

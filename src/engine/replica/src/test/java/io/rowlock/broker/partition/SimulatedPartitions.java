@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
+import io.rowlock.broker.config.RetentionConsumers;
 import io.rowlock.broker.partition.cleaner.CleanerSettings;
 import io.rowlock.broker.partition.cleaner.LogCleaner;
 import io.rowlock.broker.partition.isr.IsrChangeSender;
@@ -200,7 +201,7 @@ public final class SimulatedPartitions {
                 new ReplicaMetrics(),
                 new UnsyncedAckGate(opened, Durability.FSYNC, task -> logPool.execute(task)),
                 RemoteLogs.NONE,
-                node -> false,
+                node -> null,
                 new DamageReports());
         ReplicaManager fresh = new ReplicaManager(
                 environment,
@@ -221,7 +222,8 @@ public final class SimulatedPartitions {
                             compaction,
                             null,
                             false,
-                            RemoteConfig.DEFAULT);
+                            RemoteConfig.DEFAULT,
+                            RetentionConsumers.of(Map.of()));
                 });
         LogCleaner freshCleaner = new LogCleaner(
                 fresh, logs, files, () -> cleanerSettings, clock, scheduler, cleanerRandom, cleanerTasks::add);
@@ -230,7 +232,7 @@ public final class SimulatedPartitions {
         directory = opened;
         partitions = fresh;
         image = MetadataImage.EMPTY;
-        Checkpointer fromNow = new Checkpointer(fresh, logs, scheduler, Runnable::run, CHECKPOINT_INTERVAL);
+        Checkpointer fromNow = new Checkpointer(fresh, logs, clock, scheduler, Runnable::run, CHECKPOINT_INTERVAL);
         fromNow.start();
         checkpointer = fromNow;
         logStarts = starts;
@@ -238,7 +240,6 @@ public final class SimulatedPartitions {
                 fresh,
                 opened,
                 starts,
-                freshReserve,
                 clock,
                 scheduler,
                 Runnable::run,

@@ -27,17 +27,29 @@ import java.util.concurrent.TimeUnit;
 public final class InboxBenchmark {
 
     public static final String USAGE = """
-            inbox [--runs 3] [--seconds 20] [--keys 1000] [--workers 32] [--work-ms 20]
-                measures rowlock.take with and without work, with failing keys, and under an open snapshot
+            inbox [--runs 3] [--seconds 20] [--keys 1000] [--workers 32] [--work-ms 20] [--stuck-records 0]
+                measures rowlock.take with and without work, with failing keys, and under an open snapshot.
+                With --stuck-records, it compares with one held key that has so many records instead
             """;
 
-    private static final Map<String, Double> DEFAULTS =
-            Map.of("--runs", 3.0, "--seconds", 20.0, "--keys", 1000.0, "--workers", 32.0, "--work-ms", 20.0);
+    private static final Map<String, Double> DEFAULTS = Map.of(
+            "--runs",
+            3.0,
+            "--seconds",
+            20.0,
+            "--keys",
+            1000.0,
+            "--workers",
+            32.0,
+            "--work-ms",
+            20.0,
+            "--stuck-records",
+            0.0);
 
     /** The nodes fill an inbox no faster. */
     private static final int RECORDS_PER_SECOND_MAX = 10_000;
 
-    private record Case(int workers, int workMillis, boolean hasFailingKeys, boolean hasSnapshot) {}
+    private record Case(int workers, int workMillis, boolean hasFailingKeys, boolean hasSnapshot, int stuckRecords) {}
 
     private InboxBenchmark() {}
 
@@ -45,30 +57,35 @@ public final class InboxBenchmark {
         NumberOptions options = NumberOptions.parse(DEFAULTS, arguments);
         int workers = options.integer("--workers");
         int seconds = options.integer("--seconds");
-        List<Case> cases = new ArrayList<>(List.of(new Case(1, options.integer("--work-ms"), false, false)));
+        int stuck = options.integer("--stuck-records");
+        List<Case> cases = new ArrayList<>(List.of(new Case(1, options.integer("--work-ms"), false, false, 0)));
         for (int work : List.of(options.integer("--work-ms"), 0)) {
-            cases.addAll(List.of(
-                    new Case(workers, work, false, false),
-                    new Case(workers, work, true, false),
-                    new Case(workers, work, false, true)));
+            cases.add(new Case(workers, work, false, false, 0));
+            cases.addAll(
+                    stuck > 0
+                            ? List.of(new Case(workers, work, false, false, stuck))
+                            : List.of(
+                                    new Case(workers, work, true, false, 0), new Case(workers, work, false, true, 0)));
         }
         try (Testbed testbed = new Testbed(1)) {
             Pipeline pipeline = testbed.rowlock();
             TableBenchmark.fill(pipeline, (seconds + 2) * RECORDS_PER_SECOND_MAX, options.integer("--keys"));
-            measure(pipeline.database(), new Case(workers, 0, false, false), seconds);
-            System.out.println("| workers | work (ms) | 1 key in 100 fails | open snapshot | records/s |");
-            System.out.println("| --- | --- | --- | --- | --- |");
+            measure(pipeline.database(), new Case(workers, 0, false, false, 0), seconds);
+            System.out.println(
+                    "| workers | work (ms) | 1 key in 100 fails | open snapshot | stuck records | records/s |");
+            System.out.println("| --- | --- | --- | --- | --- | --- |");
             for (Case each : cases) {
                 List<Double> rates = new ArrayList<>();
                 for (int run = 0; run < options.integer("--runs"); run++) {
                     rates.add(measure(pipeline.database(), each, seconds));
                 }
                 System.out.printf(
-                        "| %s | %s | %s | %s | %s |%n",
+                        "| %s | %s | %s | %s | %s | %s |%n",
                         each.workers(),
                         each.workMillis(),
                         each.hasFailingKeys(),
                         each.hasSnapshot(),
+                        each.stuckRecords(),
                         Spread.of(rates, rate -> rate));
             }
         } catch (InterruptedException e) {
@@ -87,6 +104,7 @@ public final class InboxBenchmark {
                 () -> Pipeline.numbers(database, "SELECT records FROM rowlock.v_inboxes")
                                 .get(0)
                         >= RECORDS_PER_SECOND_MAX);
+        addHeldKey(database, test.stuckRecords());
         ExecutorService threads = Executors.newFixedThreadPool(test.workers());
         Map<String, Long> offsets = new ConcurrentHashMap<>();
         long committed = 0;
@@ -108,6 +126,19 @@ public final class InboxBenchmark {
         Pipeline.execute(database, "SELECT rowlock.drop_inbox('bench')");
         Pipeline.execute(database, "VACUUM rowlock.inbox_record");
         return (double) committed / seconds;
+    }
+
+    /** Writes the records as a node does, so that all cases can read the same topic. */
+    private static void addHeldKey(PostgresAccess database, int records) throws SQLException {
+        for (int added = 0; added < records; added += RECORDS_PER_SECOND_MAX) {
+            Pipeline.execute(database, """
+    SELECT rowlock.sink_store_inbox(sink, '{}', ARRAY(
+        SELECT ROW(0, n, 'stuck', repeat('x', 100), NULL, 0, NULL, NULL, NULL, NULL, false)::rowlock.sink_record FROM generate_series(1, %s) AS n))
+    FROM rowlock.sink;
+    UPDATE rowlock.inbox_record SET due = 'infinity', last_error = 'held'
+    WHERE sink_id = (SELECT id FROM rowlock.sink) AND due < 'infinity' AND key = 'stuck' AND after_id IS NULL;
+    SELECT rowlock.inbox_status(id) FROM rowlock.sink""".formatted(Math.min(RECORDS_PER_SECOND_MAX, records - added)));
+        }
     }
 
     /** Returns the number of its commits between the two times. */

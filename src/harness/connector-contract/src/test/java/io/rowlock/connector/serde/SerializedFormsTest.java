@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.common.serialization.BooleanSerializer;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The built-in formats write and read the same bytes as Kafka's serdes of the same name. */
 class SerializedFormsTest {
 
+    private static final ChannelJson JSON = new ChannelJson(Map.of(), type -> Optional.empty());
     private static final String QUARKUS = "io.quarkus.kafka.client.serialization.";
 
     static Stream<Arguments> samples() {
@@ -55,11 +57,18 @@ class SerializedFormsTest {
     void bytesAreTheSame(Serializer<Object> kafkas, Object value) {
         String name = kafkas.getClass().getName();
         byte[] expected = kafkas.serialize("topic", value);
-        assertThat(Encoder.of(name, false, Map.of(), new SerdeWorker("test")).encode("topic", new ArrayList<>(), value))
+        assertThat(Encoder.of(name, false, Map.of(), new SerdeWorker("test"), JSON)
+                        .encode("topic", new ArrayList<>(), value))
                 .isEqualTo(expected);
-        assertThat(Encoder.of(null, false, Map.of(), new SerdeWorker("test")).encode("topic", new ArrayList<>(), value))
+        assertThat(Encoder.of(null, false, Map.of(), new SerdeWorker("test"), JSON)
+                        .encode("topic", new ArrayList<>(), value))
                 .isEqualTo(expected);
-        assertThat(Decoder.of(name.replace("Serializer", "Deserializer"), false, Map.of(), new SerdeWorker("test"))
+        assertThat(Decoder.of(
+                                name.replace("Serializer", "Deserializer"),
+                                false,
+                                Map.of(),
+                                new SerdeWorker("test"),
+                                JSON)
                         .decode("topic", new ArrayList<>(), expected))
                 .isEqualTo(value);
     }
@@ -67,7 +76,7 @@ class SerializedFormsTest {
     @ParameterizedTest
     @MethodSource("samples")
     void otherTypesAreRejected(Serializer<Object> kafkas, Object value) {
-        Encoder encoder = Encoder.of(kafkas.getClass().getName(), false, Map.of(), new SerdeWorker("test"));
+        Encoder encoder = Encoder.of(kafkas.getClass().getName(), false, Map.of(), new SerdeWorker("test"), JSON);
         assertThatThrownBy(() -> encoder.encode("topic", new ArrayList<>(), new Object()))
                 .isInstanceOf(SerializationException.class)
                 .hasMessageContaining("not java.lang.Object");
@@ -87,35 +96,35 @@ class SerializedFormsTest {
         for (boolean isKey : List.of(true, false)) {
             StringSerializer kafkas = new StringSerializer();
             kafkas.configure(settings, isKey);
-            assertThat(Encoder.of(StringSerializer.class.getName(), isKey, settings, worker)
+            assertThat(Encoder.of(StringSerializer.class.getName(), isKey, settings, worker, JSON)
                             .encode("topic", List.of(), "gr\u00fcn"))
                     .isEqualTo(kafkas.serialize("topic", "gr\u00fcn"));
         }
-        assertThat(Decoder.of(StringDeserializer.class.getName(), true, settings, worker)
+        assertThat(Decoder.of(StringDeserializer.class.getName(), true, settings, worker, JSON)
                         .decode("topic", List.of(), "gr\u00fcn".getBytes(UTF_16)))
                 .isEqualTo("gr\u00fcn");
     }
 
     @Test
     void quarkusJacksonSerializerWritesEveryValueAsJson() {
-        GenericJson json = new GenericJson(new ObjectMapper());
-        Encoder encoder = Encoder.objectMapper(json, Map.of());
+        ChannelJson json = new ChannelJson(Map.of(), type -> Optional.of(new ObjectMapper()));
+        Encoder encoder = Encoder.json(json, Map.of());
         assertThat(encoder.encode("topic", List.of(), "text")).asString().isEqualTo("\"text\"");
         assertThat(encoder.encode("topic", List.of(), 258)).asString().isEqualTo("258");
         assertThat(encoder.encode("topic", List.of(), new byte[] {-1}))
                 .asString()
                 .isEqualTo("\"/w==\"");
         assertThat(encoder.encode("topic", List.of(), null)).asString().isEqualTo("null");
-        Encoder tombstones = Encoder.objectMapper(json, Map.of("json.serialize.null-as-null", "true"));
+        Encoder tombstones = Encoder.json(json, Map.of("json.serialize.null-as-null", "true"));
         assertThat(tombstones.encode("topic", List.of(), null)).isNull();
     }
 
     @Test
     void otherQuarkusSerdesSayWhatTheyNeed() {
         SerdeWorker worker = new SerdeWorker("test");
-        assertThatThrownBy(() -> Encoder.of(QUARKUS + "JsonbSerializer", false, Map.of(), worker))
+        assertThatThrownBy(() -> Encoder.of(QUARKUS + "JsonbSerializer", false, Map.of(), worker, JSON))
                 .hasMessageContainingAll("JsonbSerializer", "io.quarkus:quarkus-kafka-client");
-        assertThatThrownBy(() -> Decoder.of(QUARKUS + "ObjectMapperDeserializer", false, Map.of(), worker))
+        assertThatThrownBy(() -> Decoder.of(QUARKUS + "ObjectMapperDeserializer", false, Map.of(), worker, JSON))
                 .hasMessageContainingAll("ObjectMapperDeserializer", "Name a subclass");
     }
 
@@ -137,7 +146,8 @@ class SerializedFormsTest {
 
     @Test
     void classesMadeForKafkaAreUsed() {
-        Encoder encoder = Encoder.of(Reversing.class.getName(), true, Map.of("mark", "a"), new SerdeWorker("test"));
+        Encoder encoder =
+                Encoder.of(Reversing.class.getName(), true, Map.of("mark", "a"), new SerdeWorker("test"), JSON);
         assertThat(encoder.encode("topic", new ArrayList<>(), "abc")).asString().isEqualTo("a key cba");
     }
 }

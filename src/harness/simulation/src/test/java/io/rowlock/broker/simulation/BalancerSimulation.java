@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.balance.BalancerMove;
 import io.rowlock.broker.cluster.balance.BalancerState;
+import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
@@ -38,6 +39,7 @@ public final class BalancerSimulation extends SeededSimulation {
     /** Longer than a rest, and than the time between two plans of an idle balancer. */
     private static final Duration IDLE_PHASE = Duration.ofSeconds(6);
 
+    private static final int PROBATION_PHASES_MAX = 30;
     private static final int ARRIVAL_MILLIS_MAX = 12_000;
 
     @Override
@@ -70,6 +72,10 @@ public final class BalancerSimulation extends SeededSimulation {
         boolean lost = cluster.image().topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(cluster::waitsForOperator);
+        // A node with a full disk is on probation for longer than that phase, and receives replicas only afterwards.
+        for (int phase = 0; lost && phase < PROBATION_PHASES_MAX && hasFullNode(cluster); phase++) {
+            simulation.step(IDLE_PHASE);
+        }
         simulation.step(IDLE_PHASE.multipliedBy(lost ? 3 : 1));
         List<BalancerMove> moves = BalancerState.in(cluster.image()).moves();
         simulation.step(IDLE_PHASE);
@@ -77,6 +83,11 @@ public final class BalancerSimulation extends SeededSimulation {
             throw BalancerInvariants.violation("the balancer does not come to rest: " + invariants);
         }
         return world.events;
+    }
+
+    private static boolean hasFullNode(SimCluster cluster) {
+        return cluster.nodes.stream()
+                .anyMatch(node -> Demotion.causeOf(cluster.image(), node.id) == Demotion.Cause.FULL_DISK);
     }
 
     private static List<Fault.Kind> faults() {

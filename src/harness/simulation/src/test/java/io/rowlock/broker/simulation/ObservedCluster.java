@@ -26,6 +26,10 @@ final class ObservedCluster {
     private final BalancerInvariants balancer;
 
     ObservedCluster(long seed, int nodes, int minIsr) {
+        this(seed, nodes, minIsr, 0);
+    }
+
+    ObservedCluster(long seed, int nodes, int minIsr, long diskReserveBytes) {
         world = new SimWorld(
                 seed,
                 Durability.FSYNC,
@@ -36,6 +40,7 @@ final class ObservedCluster {
                         "10000",
                         "balancer.check.interval.ms",
                         "500"));
+        world.diskReserveBytes = diskReserveBytes;
         cluster = new SimCluster(world, nodes);
         clients = new ClientWorkload(cluster);
         transactions = new TransactionWorkload(cluster);

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -93,16 +92,11 @@ public final class PermittedLosses {
         MetadataImage image = cluster.image();
         return !FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY)
                 || Loss.in(image).stream()
-                        .anyMatch(loss -> loss.origin().equals("an election") && names(loss, partition));
+                        .anyMatch(loss -> loss.origin().equals(Loss.ELECTION) && names(loss, partition));
     }
 
-    /** A loss of one topic ends with its partitions. Any other lists them by topic. */
     private boolean names(Loss loss, int partition) {
-        String topic = cluster.topic.name();
-        String label = loss.topic().equals(topic) ? "Partitions: " : "[{ ]" + Pattern.quote(topic) + "=";
-        return Pattern.compile(label + "\\[(\\d+, )*" + partition + "[,\\]]")
-                .matcher(loss.message())
-                .find();
+        return loss.topic().equals(cluster.topic.name()) && loss.partitions().contains(partition);
     }
 
     /** Whether the partition may have dropped any record at this time or later. */
@@ -120,13 +114,13 @@ public final class PermittedLosses {
 
     /** Whether the backup has reported that it dropped records which the winner lacked. A restored store may have lost that report. */
     boolean excusesGapInBucket(int partition) {
-        String name = cluster.topic.name() + "-" + partition;
+
         return since(partition, 0)
                 .anyMatch(each -> cluster.world.bucket() != null
                         && (cluster.world.restores.mayHaveLost(each.millis, cluster.world.nowMillis())
                                 || Loss.in(cluster.image()).stream()
-                                        .anyMatch(loss -> loss.origin().equals("the backup")
-                                                && loss.message().contains(name))));
+                                        .anyMatch(
+                                                loss -> loss.origin().equals("the backup") && names(loss, partition))));
     }
 
     private Stream<Election> since(int partition, long millis) {

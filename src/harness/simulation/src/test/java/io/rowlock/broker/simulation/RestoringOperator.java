@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -166,6 +167,12 @@ final class RestoringOperator {
 
     private void produce(TopicInfo topic) {
         String key = Integer.toString(sequence++);
+        Map<String, Long> ofTopic = acknowledged.computeIfAbsent(topic.id(), id -> new TreeMap<>());
+        produce(world, producer, topic, key, offset -> ofTopic.put(key + "=null", offset));
+    }
+
+    /** Writes one record to partition 0 of exactly this topic. */
+    static void produce(SimWorld world, SimClient producer, TopicInfo topic, String key, LongConsumer onAcknowledged) {
         var records = new BufferRecords(new RecordBatchBuilder(CompressionType.NONE)
                 .add(world.clock.wallMillis(), key.getBytes(StandardCharsets.UTF_8), null)
                 .build());
@@ -175,7 +182,6 @@ final class RestoringOperator {
                 .setTopicData(List.of(new TopicProduceData()
                         .setTopicId(topic.id())
                         .setPartitionData(List.of(new PartitionProduceData().setRecords(records)))));
-        Map<String, Long> ofTopic = acknowledged.computeIfAbsent(topic.id(), id -> new TreeMap<>());
         producer.ask(Math.max(1, topic.partitions().get(0).leader()), ApiKey.PRODUCE, 13, request, response -> {
             var result = response == null
                     ? null
@@ -185,7 +191,7 @@ final class RestoringOperator {
                             .partitionResponses()
                             .get(0);
             if (result != null && result.errorCode() == 0) {
-                ofTopic.put(key + "=null", result.baseOffset());
+                onAcknowledged.accept(result.baseOffset());
             }
         });
     }

@@ -97,7 +97,7 @@ public final class SimBrokerProcess {
                 new BrokerConfig(
                                 node.id,
                                 world.durability(),
-                                0,
+                                world.diskReserveBytes,
                                 bucket == null
                                         ? BrokerSettings.of(world.settings)
                                         : BrokerSettings.of(world.settings).withBucket(),
@@ -139,6 +139,11 @@ public final class SimBrokerProcess {
     /** The problems that the node's features report. */
     Map<AlertKind, String> alerts() {
         return BrokerAccess.alerts(broker);
+    }
+
+    /** The topic of each such problem. */
+    public List<String> alertTopics(AlertKind kind) {
+        return BrokerAccess.alertTopics(broker, kind);
     }
 
     /** Whether this process has registered. */

@@ -1,6 +1,10 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.store.WriteSequence;
+import io.rowlock.broker.consumer.ConsumerId;
+import io.rowlock.broker.consumer.ConsumerProgress;
+import io.rowlock.broker.consumer.ConsumerStatus;
+import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.InterceptedShareStateStore;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -22,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +104,32 @@ record SimGroupStore(CoordinatorStore store, SimStoreConnection line, StoreResto
     @Override
     public CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention) {
         return line.call(() -> store.expireOffsets(held, retention));
+    }
+
+    @Override
+    public ConsumerStore consumers() {
+        ConsumerStore real = store.consumers();
+        return new ConsumerStore() {
+            @Override
+            public CompletionStage<List<ConsumerProgress>> progress(Set<UUID> topicIds) {
+                return line.call(() -> real.progress(topicIds));
+            }
+
+            @Override
+            public CompletionStage<List<ConsumerStatus>> statuses(Set<UUID> topicIds) {
+                return line.call(() -> real.statuses(topicIds));
+            }
+
+            @Override
+            public CompletionStage<Void> save(List<ConsumerStatus> changed, List<ConsumerId> removed) {
+                return line.call(() -> real.save(changed, removed));
+            }
+
+            @Override
+            public CompletionStage<Void> purge() {
+                return line.call(real::purge);
+            }
+        };
     }
 
     @Override

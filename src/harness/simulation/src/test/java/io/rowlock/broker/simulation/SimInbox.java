@@ -7,10 +7,12 @@ import io.rowlock.testkit.SimRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An inbox in a simulated database, with workers that fail and freeze. It keeps the lists of its keys as {@code inbox-2.sql} does. */
+/** An inbox in a simulated database, with workers that fail, freeze and crash. It keeps the lists of its keys as {@code inbox-workers.sql} does. */
 public final class SimInbox {
     /** A violation of the rules, which is planted in the model. */
     public enum Bug {
@@ -21,12 +23,17 @@ public final class SimInbox {
     }
 
     private static final int WORKERS = 4;
+    private static final int CRASHES_MAX = 3;
     private static final long NOT_DUE = Long.MAX_VALUE;
 
     private static final class Row {
         final SinkRecord record;
         long dueMillis;
         boolean isLocked;
+        /** It kills all workers, until an operator has fixed them. */
+        boolean isFatal;
+
+        int crashes;
 
         @Nullable
         Row next;
@@ -49,7 +56,11 @@ public final class SimInbox {
     private final int room;
     private final Bug bug;
     private final List<Row> rows = new ArrayList<>();
+    /** The records in process, each with the successor that its transaction has locked. */
+    private final Map<Row, @Nullable Row> taken = new LinkedHashMap<>();
+
     private int busyWorkers;
+    private int incarnation;
     private boolean hasOverflowed;
 
     /** @param room the rest of the inbox counts as filled by a stuck key */
@@ -90,6 +101,7 @@ public final class SimInbox {
             world.events.count("inbox records behind a locked one");
             row.after = last;
         }
+        row.isFatal = random.chance(10);
         rows.add(row);
         world.events.count("full inboxes", rows.size() == room ? 1 : 0);
         hasOverflowed |= rows.size() > room;
@@ -99,17 +111,45 @@ public final class SimInbox {
         for (Row row : rows) {
             if (busyWorkers < WORKERS
                     && row.dueMillis <= world.nowMillis()
+                    && (row.crashes == 0 || taken.keySet().stream().allMatch(each -> each.crashes == 0))
                     && (!row.isLocked || bug == Bug.TAKES_A_LOCKED_RECORD)
                     && (!rows.contains(row.after) || bug == Bug.IGNORES_THE_PREDECESSOR)) {
                 Row successor = row.next;
                 busyWorkers++;
                 setLocked(row, successor, true);
-                later(random.nextInt(random.chance(30) ? 2_000 : 40), () -> end(row, successor));
+                taken.put(row, successor);
+                int process = incarnation;
+                later(random.nextInt(random.chance(30) ? 2_000 : 40), () -> {
+                    if (process == incarnation && row.isFatal) {
+                        crash();
+                    } else if (process == incarnation) {
+                        end(row, successor);
+                    }
+                });
             }
         }
     }
 
+    /** Rolls back all transactions. Their records return at different times, and a held one after the operator's retry. */
+    private void crash() {
+        world.events.count("inbox workers killed by a record");
+        incarnation++;
+        busyWorkers = 0;
+        taken.forEach((row, successor) -> {
+            setLocked(row, successor, false);
+            if (++row.crashes == CRASHES_MAX) {
+                row.isFatal = false;
+                row.crashes = 0;
+            }
+            int delay = random.nextInt(200);
+            row.dueMillis = world.nowMillis() + delay;
+            later(delay + 1, this::take);
+        });
+        taken.clear();
+    }
+
     private void end(Row row, @Nullable Row successor) {
+        taken.remove(row);
         busyWorkers--;
         setLocked(row, successor, false);
         if (random.chance(100)) {

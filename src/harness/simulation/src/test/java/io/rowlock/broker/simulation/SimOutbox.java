@@ -1,6 +1,10 @@
 package io.rowlock.broker.simulation;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.consumer.ConsumerId;
+import io.rowlock.broker.consumer.ConsumerKind;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.ConsumerPosition;
 import io.rowlock.broker.outbox.source.OutboxChanges;
 import io.rowlock.broker.outbox.source.OutboxRow;
@@ -8,6 +12,7 @@ import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.ParkReason;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.broker.outbox.source.StoredBatch;
+import io.rowlock.broker.outbox.source.TopicConsumers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,7 +31,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An application's database with an outbox. It behaves as {@code outbox-1.sql} and {@code schedule-1.sql} do, and has a synchronous standby. */
+/** An application's database with an outbox. It behaves as {@code outbox-relay.sql} and {@code schedule-relay.sql} do, and has a synchronous standby. */
 public final class SimOutbox {
     private record Lease(int nodeId, long token, long untilMillis, int server) {}
 
@@ -226,7 +231,7 @@ public final class SimOutbox {
 
             @Override
             public CompletionStage<Backlog> backlog() {
-                return call(() -> new Backlog(rows.size(), Duration.ZERO, parked.size()));
+                return call(() -> new Backlog(rows.size(), Duration.ZERO, parked.size(), ""));
             }
 
             @Override
@@ -265,6 +270,23 @@ public final class SimOutbox {
             }
 
             @Override
+            public CompletionStage<TopicConsumers> consumersOf(Set<String> topics) {
+                return call(() -> {
+                    Map<String, Map<Integer, Long>> highest = new TreeMap<>();
+                    positions.forEach((topic, position) -> highest.put(topic, Map.of(0, position.nextOffset())));
+                    highest.keySet().retainAll(topics);
+                    return new TopicConsumers(highest.keySet(), highest);
+                });
+            }
+
+            @Override
+            public CompletionStage<List<ConsumerProgress>> progress(String database, List<TopicInfo> topics) {
+                return call(() -> topics.stream()
+                        .flatMap(topic -> Stream.concat(positionIn(topic), sinks.progress(name, topic)))
+                        .toList());
+            }
+
+            @Override
             public SinkStore sinks() {
                 return sinks.over(connection);
             }
@@ -274,6 +296,16 @@ public final class SimOutbox {
                 // The connection ends with its process.
             }
         };
+    }
+
+    private Stream<ConsumerProgress> positionIn(TopicInfo topic) {
+        return Stream.ofNullable(positions.get(topic.name()))
+                .map(position -> ConsumerProgress.of(
+                        new ConsumerId(topic.id(), "sql", ConsumerKind.POSITION, name),
+                        Map.of(0, position.nextOffset()),
+                        false,
+                        position.updatedAtMillis(),
+                        0));
     }
 
     private <T> CompletionStage<T> transmit(T result, Stream<OutboxRow> content) {

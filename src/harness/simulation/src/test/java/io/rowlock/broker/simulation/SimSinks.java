@@ -1,5 +1,9 @@
 package io.rowlock.broker.simulation;
 
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.consumer.ConsumerId;
+import io.rowlock.broker.consumer.ConsumerKind;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.outbox.source.Sink;
@@ -19,9 +23,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The sinks of a simulated database. They behave as {@code sink-1.sql} does, and each write is durable. */
+/** The sinks of a simulated database. They behave as {@code sink.sql} does, and each write is durable. */
 public final class SimSinks {
     /** One sink, with what it has parked. */
     public static final class Entry {
@@ -99,6 +105,24 @@ public final class SimSinks {
 
     public boolean isEmpty() {
         return entries.isEmpty();
+    }
+
+    /** Each sink appears as a table with the name {@code sink-<id>}. */
+    Stream<ConsumerProgress> progress(String database, TopicInfo topic) {
+        return entries.stream()
+                .map(entry -> entry.sink)
+                .filter(sink -> sink.topic().equals(topic.name()))
+                .map(sink -> ConsumerProgress.of(
+                        new ConsumerId(topic.id(), "sink-" + sink.id(), ConsumerKind.TABLE, database),
+                        sink.positions().entrySet().stream()
+                                .filter(each -> topic.id().equals(sink.topicId())
+                                        && each.getValue().nextOffset() >= 0)
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey,
+                                        each -> each.getValue().nextOffset())),
+                        true,
+                        -1,
+                        0));
     }
 
     /** A process's view of these sinks. */

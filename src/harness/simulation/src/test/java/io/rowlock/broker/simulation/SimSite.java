@@ -34,6 +34,7 @@ import io.rowlock.protocol.message.FetchRequest;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
+import io.rowlock.protocol.message.OffsetCommitRequest;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
@@ -249,20 +250,11 @@ public final class SimSite {
 
     /** Sets one setting of a topic, or of all nodes if the topic is empty. */
     public ErrorCode alter(String topic, String name, String value) {
-        var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource()
-                .setResourceType(topic.isEmpty() ? ResourceTypes.BROKER : ResourceTypes.TOPIC)
-                .setResourceName(topic)
-                .setConfigs(List.of(new IncrementalAlterConfigsRequest.AlterableConfig()
-                        .setName(name)
-                        .setValue(value)));
-        return ErrorCode.forCode(call(
-                        1,
-                        new IncrementalAlterConfigsRequest().setResources(List.of(resource)),
-                        IncrementalAlterConfigsResponse.class,
-                        any -> true)
-                .responses()
-                .get(0)
-                .errorCode());
+        return ErrorCode.forCode(
+                call(1, alterRequest(topic, name, value), IncrementalAlterConfigsResponse.class, any -> true)
+                        .responses()
+                        .get(0)
+                        .errorCode());
     }
 
     /** Deletes records of the first partition. */
@@ -275,7 +267,30 @@ public final class SimSite {
                 .errorCode());
     }
 
-    static DeleteRecordsRequest trimRequest(String topic, long before) {
+    static IncrementalAlterConfigsRequest alterRequest(String topic, String name, String value) {
+        var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource()
+                .setResourceType(topic.isEmpty() ? ResourceTypes.BROKER : ResourceTypes.TOPIC)
+                .setResourceName(topic)
+                .setConfigs(List.of(new IncrementalAlterConfigsRequest.AlterableConfig()
+                        .setName(name)
+                        .setValue(value)));
+        return new IncrementalAlterConfigsRequest().setResources(List.of(resource));
+    }
+
+    /** A commit in the first partition, by a consumer that is no member. */
+    static OffsetCommitRequest commitRequest(String group, String topic, long offset) {
+        return new OffsetCommitRequest()
+                .setGroupId(group)
+                .setGenerationIdOrMemberEpoch(-1)
+                .setMemberId("")
+                .setTopics(List.of(new OffsetCommitRequest.OffsetCommitRequestTopic()
+                        .setName(topic)
+                        .setPartitions(List.of(new OffsetCommitRequest.OffsetCommitRequestPartition()
+                                .setCommittedOffset(offset)
+                                .setCommittedMetadata("")))));
+    }
+
+    public static DeleteRecordsRequest trimRequest(String topic, long before) {
         return new DeleteRecordsRequest()
                 .setTimeoutMs(2_000)
                 .setTopics(List.of(new DeleteRecordsRequest.DeleteRecordsTopic()

@@ -39,6 +39,7 @@ import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.RetentionReport;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
 import io.rowlock.broker.cluster.store.TimelinePosition;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -185,6 +186,11 @@ final class SimStore extends ForwardingStore implements LeadershipStore {
     @Override
     public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds) {
         return ask(to -> to.deleteTopics(topicIds));
+    }
+
+    @Override
+    public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds, List<DeletedName> names) {
+        return ask(to -> to.deleteTopics(topicIds, names));
     }
 
     @Override

@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** A materialized table in a simulated database. It behaves as {@code table-1.sql} does, but has no unique index that could hide a repeat. */
+/** A materialized table in a simulated database. It behaves as {@code table-writes.sql} does, but has no unique index that could hide a repeat. */
 public final class SimTable {
     public final SimSinks.Entry entry;
 

@@ -57,6 +57,9 @@ public final class SimWorld {
     private @Nullable BalancerInvariants balancer;
     private final List<Throwable> failures = new ArrayList<>();
 
+    /** For the nodes that start from now on. */
+    long diskReserveBytes;
+
     public SimWorld(long seed, Durability durability, Map<String, String> settings) {
         this(seed, durability, settings, null);
     }

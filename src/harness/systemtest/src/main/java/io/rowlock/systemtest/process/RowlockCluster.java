@@ -82,6 +82,12 @@ public final class RowlockCluster implements Brokers, AutoCloseable {
         settings.put("quarkus.datasource.jdbc.url", "jdbc:postgresql://127.0.0.1:" + toPostgres.port() + "/postgres");
     }
 
+    /** Adds a node that connects directly, with the next id. It does not run yet. */
+    public RowlockProcess addNode(List<String> jvmOptions, Map<String, String> settings) {
+        add(nodes.size() + 1, jvmOptions, new LinkedHashMap<>(settings));
+        return node(nodes.size());
+    }
+
     private void add(int id, List<String> jvmOptions, Map<String, String> settings) {
         settings.put("rowlock.node-id", Integer.toString(id));
         settings.put("rowlock.rack", "rack-" + id);

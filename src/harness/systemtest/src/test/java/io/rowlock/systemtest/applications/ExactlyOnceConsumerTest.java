@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.DebianGo;
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.NpmClient;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.PageRun;
@@ -19,10 +20,8 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.ServerProcess;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -42,7 +41,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Runs the services of {@code docs/develop/exactly-once-consumer.md}, and kills them inside a transaction. */
+/** Runs the services of {@code docs/develop/exactly-once-sql.md}, and kills them inside a transaction. */
 @ExtendWith(SharedBroker.class)
 @Proves(client = "Sarama", version = "1.22.1", what = "a group's consumer of committed records")
 @SuppressWarnings("NullAway.Init")
@@ -58,8 +57,7 @@ public class ExactlyOnceConsumerTest {
 
     /** Returns the text below a heading of the page. */
     public static String section(String heading) throws IOException {
-        String page = Files.readString(ProjectLayout.root().resolve("docs/develop/exactly-once-consumer.md"));
-        return page.split("\n## " + heading + "\n", -1)[1].split("\n## ", -1)[0];
+        return GuideSection.read("develop/exactly-once-sql.md", heading);
     }
 
     @BeforeEach
@@ -93,7 +91,7 @@ public class ExactlyOnceConsumerTest {
 
     private void check(PageRun run, String program) throws Exception {
         // PageRun sets the addresses, so only the login is taken from the last block.
-        String[] setUp = section("Set up").split("(?s)```sh\nexport BROKERS.*\nexport ", -1);
+        String[] setUp = section("Set up for Node.js and Go").split("(?s)```sh\nexport BROKERS.*\nexport ", -1);
         String command = "env " + setUp[1].lines().findFirst().orElseThrow() + " " + program;
         run.run(setUp[0]);
         try (Admin admin = Clients.admin(node);

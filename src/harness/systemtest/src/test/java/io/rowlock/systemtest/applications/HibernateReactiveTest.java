@@ -177,7 +177,7 @@ class HibernateReactiveTest {
 
     /** Returns the manual's statement that starts with these words. */
     private static String documented(String start) throws IOException {
-        String page = Files.readString(ProjectLayout.root().resolve("docs/develop/connector-commits.md"));
+        String page = Files.readString(ProjectLayout.root().resolve("docs/develop/connector.md"));
         return page.substring(page.indexOf(start)).split(";", 2)[0];
     }
 

@@ -45,6 +45,23 @@ class MicroProfileServersTest {
 
     private static final String DEAD_ORDERS = "dead-letter-topic-orders";
     private static final String DEAD_PAYMENTS = "dead-letter-topic-payments";
+    private static final String DEAD_JOBS = "dead-letter-topic-jobs";
+    private static final String SQL_CHANNELS = """
+        mp.messaging.connector.rowlock.datasource=jdbc/shop
+        mp.messaging.incoming.payments.connector=rowlock
+        mp.messaging.incoming.payments.group.id=payments
+        mp.messaging.incoming.payments.exactly-once=true
+        mp.messaging.incoming.payments.failure-strategy=dead-letter-queue
+        mp.messaging.incoming.jobs.connector=rowlock
+        mp.messaging.incoming.jobs.group.id=jobs
+        mp.messaging.incoming.jobs.inbox=true
+        mp.messaging.incoming.jobs.inbox.max-attempts=2
+        mp.messaging.incoming.jobs.failure-strategy=dead-letter-queue
+        mp.messaging.outgoing.bookings.connector=rowlock
+        mp.messaging.outgoing.bookings.outbox=true
+        mp.messaging.outgoing.audits.connector=rowlock
+        mp.messaging.outgoing.audits.outbox=true
+        """;
     private static final List<String> BAD_ORDERS = List.of("not JSON", order("-1"));
 
     private final Path home = TestServers.freshHome("microprofile");
@@ -74,22 +91,22 @@ class MicroProfileServersTest {
 
     @Test
     void wildFly() throws Exception {
-        run(servers().wildFly(), true);
+        run(servers(SQL_CHANNELS).wildFly(), true);
     }
 
     @Test
     @LongTier
     void openLiberty() throws Exception {
-        run(servers().liberty(), true);
+        run(servers(SQL_CHANNELS).liberty(), true);
     }
 
     @Test
     @LongTier
     void helidon() throws Exception {
-        run(servers().helidon(), false);
+        run(servers("").helidon(), false);
     }
 
-    private MicroProfileServers servers() {
+    private MicroProfileServers servers(String channels) {
         assumeTrue(Target.current() == Target.ROWLOCK);
         node.start();
         try (Admin admin = Clients.admin(node)) {
@@ -101,18 +118,27 @@ class MicroProfileServersTest {
                                     "payments",
                                     "bookings",
                                     "audits",
+                                    "jobs",
+                                    DEAD_JOBS,
                                     DEAD_ORDERS,
                                     DEAD_PAYMENTS)
                             .map(name -> new NewTopic(name, 1, (short) 1))
                             .toList())
                     .all());
         }
-        shop.own("CREATE TABLE payment (id text)", "GRANT ALL ON payment TO shop_app");
+        shop.own(
+                "CREATE TABLE payment (id text)",
+                "CREATE TABLE job (id text)",
+                "GRANT ALL ON payment, job TO shop_app");
         return new MicroProfileServers(
                 home.resolve("server"),
                 httpPort,
+                0,
                 shop.application(),
-                "mp.messaging.connector.rowlock.bootstrap.servers=" + node.bootstrap() + "\n");
+                null,
+                List.of(new War(
+                        War.SHOP,
+                        channels + "mp.messaging.connector.rowlock.bootstrap.servers=" + node.bootstrap() + "\n")));
     }
 
     private void run(List<String> command, boolean hasJta) throws Exception {
@@ -121,6 +147,8 @@ class MicroProfileServersTest {
         send("notes", List.of("first", "second"));
         send("payments", List.of("bad"));
         send("payments", ids(0, 100));
+        send("jobs", List.of("bad"));
+        send("jobs", ids(0, 20));
         // The first run cannot write receipts, so it must not commit their orders.
         String unreachable = "MP_MESSAGING_OUTGOING_RECEIPTS_BOOTSTRAP_SERVERS=127.0.0.1:" + FreePorts.take();
         runs.push(RunningCommand.start(
@@ -168,6 +196,8 @@ class MicroProfileServersTest {
 
     private void killInsideATransaction() throws SQLException {
         await("bookings", ids(0, 100));
+        await(DEAD_JOBS, List.of("bad"));
+        shop.await("SELECT count(*) FROM job", "20");
         try (Connection blocker = shop.owner().connect();
                 Statement statement = blocker.createStatement()) {
             blocker.setAutoCommit(false);
@@ -184,6 +214,9 @@ class MicroProfileServersTest {
         await("bookings", ids(0, 200));
         await("audits", ids(0, 200));
         await(DEAD_PAYMENTS, List.of("bad"));
+        send("jobs", ids(20, 40));
+        shop.await("SELECT count(DISTINCT id) FROM job", "40");
+        assertThat(shop.query("SELECT id FROM job")).containsExactlyInAnyOrderElementsOf(ids(0, 40));
         assertThat(shop.query("SELECT id FROM payment")).containsExactlyInAnyOrderElementsOf(ids(0, 200));
         assertThat(shop.query("SELECT next_offset FROM rowlock.stored_position('payments', 'payments', 0)"))
                 .containsExactly("201");
@@ -204,16 +237,8 @@ class MicroProfileServersTest {
         assertThat(values("echoes")).hasSize(3);
     }
 
-    /** WildFly's JVM is a child of its script. */
     private void kill() {
-        try (RunningCommand server = runs.pop()) {
-            List<ProcessHandle> children = ProcessHandle.of(server.pid()).stream()
-                    .flatMap(ProcessHandle::descendants)
-                    .toList();
-            children.forEach(ProcessHandle::destroyForcibly);
-            children.forEach(child -> Wait.result(child.onExit()));
-            System.out.println(server);
-        }
+        MicroProfileServers.kill(runs.pop());
     }
 
     private void awaitHealth(String check, int status, String text) {
@@ -235,13 +260,7 @@ class MicroProfileServersTest {
         Wait.await(topic)
                 .atMost(Duration.ofMinutes(6))
                 .pollInterval(Duration.ofSeconds(1))
-                .failFast(
-                        "the application has failed to start",
-                        () -> !runs.element().isAlive()
-                                || runs.element()
-                                        .toString()
-                                        .lines()
-                                        .anyMatch(line -> line.matches(".*(WFLYSRV0026|CWWKZ00(02|04|12)).*")))
+                .failFast("the application has failed to start", () -> MicroProfileServers.hasFailed(runs.element()))
                 .until(() -> records(topic).size() >= expected.size());
         assertThat(values(topic)).isEqualTo(expected);
     }

@@ -81,8 +81,11 @@ class PackagedNodeTest {
         node.start();
         createTopicsAndRights();
         OutboxDatabase database = new OutboxDatabase(node.postgres(), node.postgres());
+        // By default, a producer forgets its metadata when no node responds, and then blocks instead of queueing
+        // records.
+        Map<String, Object> queueing = login(ADMIN, Map.of("metadata.recovery.strategy", "none"));
         try (RunningCommand warehouse = startWarehouse();
-                Producer<byte[], byte[]> producer = Clients.producer(node, login(ADMIN, Map.of()))) {
+                Producer<byte[], byte[]> producer = Clients.producer(node, queueing)) {
             long committed = commitFirstBurst(producer);
             abortAndCommitATransaction();
             awaitPacked(warehouse, sent.stream().map(Sent::order).toList());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Follows docs/manage/backup-without-a-bucket.md: backs up PostgreSQL, then each node, while clients keep running. */
+/** Follows docs/manage/backup-and-restore.md#backup-without-a-bucket: backs up PostgreSQL, then each node, while clients keep running. */
 @LongTier
 class BackupTest {
     private static final List<List<Integer>> REPLICAS = List.of(List.of(1, 2, 3), List.of(2, 3, 1), List.of(3, 1, 2));

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Starts a node with the buckets of docs/deploy/bucket.md. */
+/** Starts a node with the buckets of docs/manage/backup-and-restore.md#set-up-a-bucket. */
 @SafetyTier
 class BucketSetupTest {
 

@@ -28,7 +28,7 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/manage/restore-drill.md: restores a running cluster into one node with an embedded PostgreSQL, in the same bucket. */
+/** Follows docs/manage/backup-and-restore.md#monitor-and-test-the-backup: restores a running cluster into one node with an embedded PostgreSQL, in the same bucket. */
 @SafetyTier
 class RestoreDrillTest {
 

@@ -31,7 +31,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Follows docs/manage/restore-topic.md at the default backup interval, so only the deletion uploads the records. */
+/** Follows docs/manage/backup-and-restore.md#restore-a-topic at the default backup interval, so only the deletion uploads the records. */
 @SafetyTier
 @Timeout(900)
 class TopicRestoreTest {

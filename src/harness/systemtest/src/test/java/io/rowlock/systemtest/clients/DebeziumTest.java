@@ -3,6 +3,7 @@ package io.rowlock.systemtest.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.process.DebeziumPlugin;
@@ -11,12 +12,10 @@ import io.rowlock.systemtest.process.LogicalPostgres;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -26,13 +25,13 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/recipes/cdc-debezium.md} with Debezium's published plug-in. */
+/** Follows Debezium's recipe in {@code docs/recipes/sql.md} with its published plug-in. */
 @LongTier
 @Proves(client = "Debezium", version = "3.7.1", what = "a snapshot and the changes of a PostgreSQL table")
 class DebeziumTest {
     /** The recipe's code block in that language. */
     private static String block(String language) throws IOException {
-        String page = Files.readString(ProjectLayout.root().resolve("docs/recipes/cdc-debezium.md"));
+        String page = GuideSection.read("recipes/sql.md", "Change data capture with Debezium");
         return page.split("```" + language, -1)[1].split("```", -1)[0].strip();
     }
 

@@ -3,11 +3,11 @@ package io.rowlock.systemtest.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.systemtest.Cluster;
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.PageRun;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.process.EngineLibraries;
 import io.rowlock.systemtest.process.RunningCommand;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -28,6 +29,9 @@ final class EngineRecipe implements AutoCloseable {
     /** The recipes' topics get three replicas. */
     static final Map<String, String> NODE_SETTINGS =
             Map.of("rowlock.broker.default.replication.factor", "3", "rowlock.broker.min.insync.replicas", "2");
+
+    private static final Map<String, String> HEADINGS =
+            Map.of("flink", "Exactly once with Flink", "spark", "Parquet files with Spark");
 
     private static final Pattern JOB = Pattern.compile("```sh\n(java .*) &\n```\n");
     private static final String JVM_OPTIONS = "-Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
@@ -47,7 +51,8 @@ final class EngineRecipe implements AutoCloseable {
      * @param edit changes the page for a variant
      */
     EngineRecipe(Cluster cluster, String engine, Class<?> test, UnaryOperator<String> edit) throws IOException {
-        String page = edit.apply(Files.readString(ProjectLayout.root().resolve("docs/recipes/" + engine + ".md")));
+        String heading = Objects.requireNonNull(HEADINGS.get(engine), engine);
+        String page = edit.apply(GuideSection.read("recipes/streaming.md", heading));
         Path libraries = EngineLibraries.of(engine);
         String[] jars = libraries.toFile().list();
         String versions = test.getAnnotation(Proves.class).version();

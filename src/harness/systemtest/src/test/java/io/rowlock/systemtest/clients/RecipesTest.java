@@ -4,21 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.PageRun;
 import io.rowlock.systemtest.Target;
-import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.project.ProjectLayout;
-import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,13 +28,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the code of the recipes, and the Python part of the guide to exactly once with SQL, on one node. */
 @LongTier
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SuppressWarnings("NullAway.Init")
 class RecipesTest {
+
+    private static final String SQL_RECIPES = "recipes/sql.md";
+    private static final String GUIDE = "develop/exactly-once-sql.md";
 
     private final RowlockProcess node =
             TestServers.node("recipes", Map.of("rowlock.broker.group.initial.rebalance.delay.ms", "0"));
@@ -48,11 +48,7 @@ class RecipesTest {
     void start() {
         assumeTrue(Target.current() == Target.ROWLOCK);
         KcatTest.kcatIsInstalled();
-        String check = "psql --version && /usr/bin/python3 -c 'import confluent_kafka, psycopg2'";
-        RequiredTool.isThere(
-                CommandResult.of(List.of("sh", "-c", check), "").exitCode() == 0,
-                "psql, and Python with confluent-kafka and psycopg2",
-                "Debian: apt-get install postgresql-client python3-confluent-kafka python3-psycopg2");
+        PageRun.requirePython();
 
         node.start();
         PostgresAccess admin = node.postgres();
@@ -77,17 +73,16 @@ class RecipesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "cdc-trigger",
-                "event-sourcing",
-                "log-aggregation",
-                "activity-tracking",
-                "stream-processing",
-                "order-timeout"
-            })
-    void recipePrintsWhatThePageShows(String recipe) throws IOException {
-        String page = read("recipes/" + recipe + ".md");
+    @CsvSource({
+        "sql, Change data capture by trigger",
+        "sql, Event sourcing",
+        "streaming, Log aggregation",
+        "sql, Activity tracking",
+        "streaming, Running totals with Kafka Streams",
+        "sql, A timeout for orders"
+    })
+    void recipePrintsWhatThePageShows(String file, String heading) throws IOException {
+        String page = GuideSection.read("recipes/" + file + ".md", heading);
         assertThat(page).contains("```console\n$ ");
         try (PageRun run = new PageRun(node, node.postgres())) {
             run.run(page);
@@ -97,7 +92,7 @@ class RecipesTest {
     /** In an application's database, the restarted program reads all records again. */
     @Test
     void activityTrackingCountsNothingTwice() throws IOException {
-        String page = read("recipes/activity-tracking.md").replace("page-views", "repeated-views");
+        String page = GuideSection.read(SQL_RECIPES, "Activity tracking").replace("page-views", "repeated-views");
         try (PageRun run = new PageRun(node, own.application())) {
             run.run(page);
         }
@@ -115,7 +110,7 @@ class RecipesTest {
 
     @Test
     void eventSourcingAppendsNothingTwice() throws IOException {
-        String page = read("recipes/event-sourcing.md").replace("account-events", "repeated-events");
+        String page = GuideSection.read(SQL_RECIPES, "Event sourcing").replace("account-events", "repeated-events");
         String calls = page.lines()
                 .filter(line -> line.startsWith("SELECT public.append_event"))
                 .collect(Collectors.joining("\n", "```sql\n", "\n```\n"));
@@ -138,17 +133,16 @@ class RecipesTest {
     }
 
     private void checkGuide(OutboxDatabase database, String program) throws Exception {
-        String[] sections = read("develop/exactly-once-sql.md").split("## In Python|### Try it", -1);
         try (Admin admin = Clients.admin(node)) {
             Clients.done(admin.createTopics(
                             List.of(new NewTopic("payments", 1, (short) 1), new NewTopic("receipts", 1, (short) 1)))
                     .all());
             try (PageRun run = new PageRun(node, database.application())) {
-                run.run(sections[1]);
+                run.run(GuideSection.read(GUIDE, "In Python"));
                 database.run(
                         "GRANT SELECT ON public.account TO " + database.owner().user());
                 RunningCommand script = run.start(program);
-                run.run(sections[2]);
+                run.run(GuideSection.read(GUIDE, "Try it"));
 
                 database.killInsideProduce(
                         script, () -> run.shell("yes ada:1 | head -100 | kcat -b \"$BROKERS\" -P -t payments -K :"));
@@ -170,9 +164,5 @@ class RecipesTest {
                 Clients.done(admin.deleteTopics(List.of("payments", "receipts")).all());
             }
         }
-    }
-
-    private static String read(String page) throws IOException {
-        return Files.readString(ProjectLayout.root().resolve("docs").resolve(page));
     }
 }

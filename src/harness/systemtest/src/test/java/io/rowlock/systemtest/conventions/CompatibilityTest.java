@@ -62,10 +62,14 @@ public class CompatibilityTest {
     void thePagesSayWhatTheNodeAndTheTestsSay(ServerProcess server) {
         assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
         askForApis(server);
-        check("reference/compatibility.md", Map.of("clients", clients(), "tools", tools()));
-        check("reference/kafka-apis.md", Map.of("apis", apis(), "apis-not-served", apisNotServed()));
-        check("reference/protocol-differences.md", Map.of("differences", differences()));
-        check("contributing/compatibility-tests.md", Map.of("client-tests", clientTests()));
+        Map<String, String> parts = new TreeMap<>();
+        parts.put("clients", clients());
+        parts.put("tools", tools());
+        parts.put("apis", apis());
+        parts.put("apis-not-served", apisNotServed());
+        parts.put("differences", differences());
+        check("reference/compatibility.md", parts);
+        check("contributing/testing.md", Map.of("client-tests", clientTests()));
     }
 
     /** {@link ConfigurationTest} writes this table from the definitions of the settings. */
@@ -111,7 +115,7 @@ public class CompatibilityTest {
     void thePageListsTheApisThatKafkaDoesNotHave(ServerProcess server) throws IOException {
         assumeTrue(Target.current() == Target.ROWLOCK, "the page is about Rowlock");
         askForApis(server);
-        String page = Files.readString(DOCS.resolve("reference/kafka-apis.md"));
+        String page = Files.readString(DOCS.resolve("reference/compatibility.md"));
 
         assertThat(ownApiKeys).isNotEmpty().allSatisfy(key -> assertThat(page).contains("\n| " + key + " | "));
     }

@@ -50,8 +50,10 @@ class OffsetsTopicTest {
     static void theTopicExistsOnlyOnceItIsEnabled() {
         try (Admin admin = Clients.admin(cluster)) {
             TopicPartition early = new TopicPartition(Clients.topic(cluster, "early", 1, Map.of()), 0);
-            Clients.done(admin.alterConsumerGroupOffsets("early", Map.of(early, new OffsetAndMetadata(3)))
-                    .all());
+            Wait.await("the coordinator knows the topic")
+                    .untilAsserted(() -> Clients.done(
+                            admin.alterConsumerGroupOffsets("early", Map.of(early, new OffsetAndMetadata(3)))
+                                    .all()));
             assertThat(cluster.query("SELECT leader" + PARTITION)).isEmpty();
             enable(admin, true);
             awaitTopic();

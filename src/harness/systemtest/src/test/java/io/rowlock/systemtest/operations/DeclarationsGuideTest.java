@@ -31,7 +31,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/manage/declarations.md} on a node without security, and moves the declarations of an Apache Kafka broker to one. */
+/** Follows {@code docs/manage/topics.md#manage-topics-and-users-from-files} on a node without security, and moves the declarations of an Apache Kafka broker to one. */
 @LongTier
 class DeclarationsGuideTest {
 
@@ -40,20 +40,20 @@ class DeclarationsGuideTest {
 
     @Test
     void theGuidesCommandsWork() throws IOException {
-        String[] guide = Files.readString(ProjectLayout.root().resolve("docs/manage/declarations.md"))
-                .split("## Delete a topic", -1);
+        String[] guide = Files.readString(ProjectLayout.root().resolve("docs/manage/topics.md"))
+                .split("## Manage topics and users from files|### Delete a declared topic", -1);
         try (RowlockProcess node = TestServers.node("declarations-guide", Map.of())) {
             node.start();
             try (PageRun page = new PageRun(node, node.postgres());
                     Admin admin = Clients.admin(node)) {
-                page.run(guide[0]);
+                page.run(guide[1]);
                 assertThat(run(node, "", "topic", "describe", "orders").out()).contains("86400000");
                 assertThat(Clients.get(admin.describeAcls(AclBindingFilter.ANY).values()))
                         .extracting(acl ->
                                 acl.entry().principal() + " " + acl.entry().operation())
                         .containsExactly("User:shop READ");
 
-                page.run(guide[1]);
+                page.run(guide[2]);
                 assertThat(Clients.get(admin.listTopics().names())).isEmpty();
                 assertThat(Clients.get(admin.describeUserScramCredentials().users()))
                         .isEmpty();

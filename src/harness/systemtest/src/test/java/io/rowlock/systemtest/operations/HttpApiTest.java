@@ -102,8 +102,7 @@ class HttpApiTest {
     @Test
     @Order(1)
     void theCommandsOfTheGuideWork() throws IOException {
-        String page = Files.readString(ProjectLayout.root().resolve("docs/reference/http-api.md"))
-                + Files.readString(ProjectLayout.root().resolve("docs/reference/http-producers.md"));
+        String page = Files.readString(ProjectLayout.root().resolve("docs/reference/http-api.md"));
         String script = Pattern.compile("(?s)```sh\n(.*?)```")
                 .matcher(page)
                 .results()

@@ -247,8 +247,10 @@ class MetricsTest {
         TopicPartition partition =
                 new TopicPartition(Clients.topic(cluster, "short", List.of(List.of(1, 2, 3)), Map.of()), 0);
         try (Admin admin = Clients.admin(cluster)) {
-            Clients.done(admin.alterConsumerGroupOffsets("ahead", Map.of(partition, new OffsetAndMetadata(4711)))
-                    .all());
+            Wait.await("the coordinator knows the topic")
+                    .untilAsserted(() -> Clients.done(
+                            admin.alterConsumerGroupOffsets("ahead", Map.of(partition, new OffsetAndMetadata(4711)))
+                                    .all()));
         }
 
         awaitMetrics(Map.of("rowlock_group_offsets_beyond_end{group=ahead}", 1));

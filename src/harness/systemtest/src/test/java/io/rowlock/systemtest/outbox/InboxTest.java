@@ -3,19 +3,11 @@ package io.rowlock.systemtest.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rowlock.client.ClientConfig;
-import io.rowlock.client.RowlockClient;
-import io.rowlock.client.admin.BrokerAddress;
-import io.rowlock.protocol.message.DescribeProblemsRequest;
-import io.rowlock.protocol.message.DescribeProblemsResponse;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.testkit.wait.Wait;
-import io.smallrye.mutiny.Uni;
-import io.vertx.core.Vertx;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -24,52 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the SQL of inboxes, and their sink. Each inbox has the name of its topic. */
-class InboxTest extends TableFixture {
-
-    private void open(String name, String settings, String... records) {
-        createTopic(name, 1);
-        shop.run("SELECT rowlock.open_inbox('%1$s', '%1$s'%2$s)".formatted(name, settings));
-        send(name, 0, 1, records);
-        awaitInbox(name, "records", Integer.toString(records.length));
-    }
-
-    private void awaitInbox(String name, String columns, String expected) {
-        shop.await(
-                "SELECT concat_ws(' ', " + columns + ") FROM rowlock.v_inboxes WHERE name = '" + name + "'", expected);
-    }
-
-    /** Selects from the first record of each key. */
-    private List<String> keys(String name, String columns) throws SQLException {
-        return shop.query("SELECT concat_ws(' ', " + columns + ") FROM rowlock.v_inbox_keys WHERE inbox = '" + name
-                + "' ORDER BY id");
-    }
-
-    private Connection worker() throws SQLException {
-        Connection connection = shop.application().connect();
-        connection.setAutoCommit(false);
-        return connection;
-    }
-
-    private static String take(Connection worker, String name) throws SQLException {
-        return first(worker, "SELECT encode(key || value, 'escape') FROM rowlock.take('" + name + "')");
-    }
-
-    private static String first(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet row = statement.executeQuery(sql)) {
-            return row.next() ? row.getString(1) : "none";
-        }
-    }
-
-    private void awaitTaken(String name, String expected) {
-        assertThat(Wait.await("a record is due")
-                        .until(
-                                () -> shop.query(
-                                        "SELECT encode(key || value, 'escape') FROM rowlock.take('" + name + "')"),
-                                rows -> !rows.isEmpty()))
-                .containsExactly(expected);
-    }
+/** Tests the SQL of inboxes, and their sink. */
+class InboxTest extends InboxFixture {
 
     @Test
     void anOpenTransactionDelaysOnlyItsKey() throws SQLException {
@@ -124,8 +72,11 @@ class InboxTest extends TableFixture {
     @Test
     void aFailingKeyWaitsAndIsThenHeldForAnOperator() throws SQLException {
         open("held", ", 3, '2 min'", "a=1", "a=2");
-        assertThat(keys("held", "rowlock.retry(id, NULL, 'first'), rowlock.retry(id, NULL, 'second')"))
-                .containsExactly("waiting waiting");
+        assertThat(keys(
+                        "held",
+                        "rowlock.retry(id, '0', 'first'), rowlock.retry(id), rowlock.retry(id, NULL, 'second')"))
+                .as("the third call finds a waiting record, and does not count")
+                .containsExactly("waiting waiting waiting");
         assertThat(
                         keys(
                                 "held",
@@ -133,7 +84,8 @@ class InboxTest extends TableFixture {
                 .containsExactly("waiting 2 t gone f");
         awaitProblem(
                 "inbox-keys-waiting The inbox held in database shop retries 1 key. .*key \"a\" .*attempt 2.: second");
-        assertThat(keys("held", "rowlock.retry(id, '0', 'third')")).containsExactly("held");
+        assertThat(keys("held", "rowlock.retry(id, '0'), rowlock.retry(id, '0', 'third')"))
+                .containsExactly("waiting held");
         awaitProblem("inbox-keys-held The inbox held .*: third");
         assertThat(shop.query("SELECT id FROM rowlock.take('held')")).isEmpty();
 
@@ -163,11 +115,11 @@ class InboxTest extends TableFixture {
         String reserve = "SELECT last_error IS NULL FROM rowlock.inbox_reserve('reserved')";
         assertThat(shop.query(reserve)).containsExactly("t");
         shop.own("UPDATE rowlock.inbox_record SET due = now() WHERE is_reserved");
-        assertThat(shop.query(reserve)).containsExactly("f");
+        shop.await(reserve, "f");
 
         assertThat(keys(
                         "reserved",
-                        "%1$s 7, 0), %1$s 0, 1), %1$s 0, 0), %1$s 0, 0)"
+                        "%1$s 7, 1), %1$s 0, 2), %1$s 0, 0), %1$s 0, 1)"
                                 .formatted("rowlock.inbox_take_reserved(id, 0,")))
                 .containsExactly("f f t f");
     }
@@ -217,6 +169,37 @@ class InboxTest extends TableFixture {
         awaitSkipped("left", "{0,1}");
     }
 
+    @Test
+    void anIgnoredStartIsAWarningAndAReplayRepeatsRecords() throws SQLException {
+        open("again", "", "a=1");
+        send("again", 0, 5_000, "a=2", "a=3");
+        awaitInbox("again", "records", "3");
+        assertThatThrownBy(() -> shop.run("SELECT rowlock.replay_inbox('again', '{1}')"))
+                .hasMessageContaining("has records");
+        List.of("a1", "a2", "a3").forEach(each -> awaitTaken("again", each));
+        try (Connection connection = shop.application().connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("SELECT rowlock.open_inbox('again', 'again', start_offsets => '{2}')");
+            assertThat(statement.getWarnings().getMessage()).contains("continues at 3, and not at 2");
+        }
+        for (String start : List.of("'{4}'", "'{0,0}'", "'{}'", "'{-1}'", "NULL", "'{0}', now()", "NULL, 'tomorrow'")) {
+            assertThatThrownBy(() -> shop.run("SELECT rowlock.replay_inbox('again', " + start + ")"))
+                    .hasMessageStartingWith("22023");
+        }
+
+        shop.run("SELECT rowlock.replay_inbox('again', start_time => now()), rowlock.replay_inbox('again', '{2}')");
+        awaitTaken("again", "a3");
+
+        shop.run("SELECT rowlock.close_inbox('again')");
+        send("again", 0, 1, "a=old but unread");
+        shop.run("SELECT rowlock.replay_inbox('again', start_time => to_timestamp(5))");
+        List.of("a2", "a3", "aold but unread").forEach(each -> awaitTaken("again", each));
+        assertThat(
+                        shop.query(
+                                "SELECT reason FROM rowlock.v_sink_parked WHERE topic = 'again' UNION SELECT 'replay' FROM rowlock.inbox_replay"))
+                .isEmpty();
+    }
+
     private void recreate(String topic) {
         try (Admin admin = Clients.admin(broker::bootstrapServers)) {
             Clients.done(admin.deleteTopics(List.of(topic)).all());
@@ -249,6 +232,7 @@ class InboxTest extends TableFixture {
                 "open_inbox('private', 'private')",
                 "inbox_reserve('private')",
                 "inbox_take_reserved(" + id + ", 0, 1, 0)",
+                "inbox_release(" + id + ")",
                 "retry(" + id + ", '0')",
                 "take('private')");
         assertDenied(other, work);
@@ -259,6 +243,7 @@ class InboxTest extends TableFixture {
                 List.of(
                         "open_inbox('private', 'private', 1)",
                         "close_inbox('private')",
+                        "replay_inbox('private', '{0}')",
                         "drop_inbox('private')",
                         "grant_inbox('private', 'shop')",
                         "revoke_inbox('private', 'other')",
@@ -293,25 +278,5 @@ class InboxTest extends TableFixture {
             """)
     void anInvalidCallSaysWhy(String call, String message) {
         assertThatThrownBy(() -> shop.run("SELECT rowlock." + call)).hasMessageContaining(message);
-    }
-
-    private void awaitProblem(String pattern) {
-        Vertx vertx = Vertx.vertx();
-        RowlockClient client = RowlockClient.create(vertx, ClientConfig.of(broker.bootstrapServers()));
-        try {
-            Uni<DescribeProblemsResponse> doctor = client.admin()
-                    .send(
-                            new BrokerAddress("127.0.0.1", broker.port()),
-                            new DescribeProblemsRequest(),
-                            DescribeProblemsResponse.class);
-            Wait.await(pattern)
-                    .untilAsserted(
-                            () -> assertThat(doctor.await().atMost(Wait.TIMEOUT).problems())
-                                    .map(each -> each.kind() + " " + each.message())
-                                    .anyMatch(line -> line.matches(pattern)));
-        } finally {
-            client.close().await().atMost(Wait.TIMEOUT);
-            Wait.result(vertx.close().toCompletionStage());
-        }
     }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.PageRun;
 import io.rowlock.systemtest.SampleSchemas;
@@ -11,10 +12,8 @@ import io.rowlock.systemtest.clients.KcatTest;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
@@ -97,7 +96,7 @@ class MaterializeSchemasTest {
         PageRun.requirePsql();
         KcatTest.kcatIsInstalled();
         try (PageRun run = new PageRun(node, shop.owner())) {
-            run.run(Files.readString(ProjectLayout.root().resolve("docs/recipes/read-model.md")));
+            run.run(GuideSection.read("recipes/sql.md", "A read model joined in SQL"));
         }
     }
 }

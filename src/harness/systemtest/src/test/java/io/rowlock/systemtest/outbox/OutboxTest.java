@@ -12,6 +12,7 @@ import io.rowlock.sql.JdbcOutboxSource;
 import io.rowlock.sql.SourceSettings;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.ReleasedSql;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.TestServers;
@@ -240,7 +241,7 @@ class OutboxTest {
     @Test
     void anUpgradeGrantsProduceManyOnceToTheRolesThatMayProduce() throws SQLException {
         PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), "older");
-        OutboxDatabase.run(owner, InstallScript.text().replace(InstallScript.part("outbox-4"), ""));
+        OutboxDatabase.run(owner, ReleasedSql.upTo("outbox-3"));
         OutboxDatabase database = OutboxDatabase.withApplication(postgres.access(), owner, "older_app");
         String call = "SELECT rowlock.produce_many('t', ARRAY['k'], ARRAY['v'])";
 

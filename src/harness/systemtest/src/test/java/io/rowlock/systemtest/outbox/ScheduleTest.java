@@ -258,6 +258,7 @@ class ScheduleTest {
                 record(intake, "bad time", "rowlock-due", "tomorrow"),
                 record(intake, "huge time", "rowlock-due", "999999999999999999"),
                 record(intake, "seconds", "rowlock-due", "1900000000"),
+                record(intake, "delay", "rowlock-due", "86400000"),
                 record(intake, "bad id", "rowlock-due", "0", "rowlock-schedule-id", "a\0")));
         shop.run("SELECT rowlock.open_intake('mail')", "SELECT rowlock.open_intake('mail')");
 
@@ -268,6 +269,7 @@ class ScheduleTest {
                 "bad time: INVALID",
                 "huge time: INVALID",
                 "seconds: INVALID",
+                "delay: INVALID",
                 "bad id: INVALID");
         assertThat(delivered("mail")).singleElement().satisfies(record -> {
             assertThat(text(record.value())).isEqualTo("now");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.ReleasedSql;
 import io.rowlock.systemtest.process.PostgresAccess;
 import java.sql.SQLException;
 import java.util.List;
@@ -245,7 +246,7 @@ class TableMigrationTest extends TableFixture {
         send("older", 0, 2, "bad=no JSON", "a=2");
         older.await("SELECT value FROM older", "2");
 
-        older.own(InstallScript.text(), InstallScript.part("sink-1"), InstallScript.text());
+        older.own(InstallScript.text(), ReleasedSql.upTo("table-1"), InstallScript.text());
         send("older", 1, 1, "a=1", "b=3");
 
         older.await("SELECT value FROM older ORDER BY key", "2", "3");

@@ -12,6 +12,7 @@ import io.rowlock.systemtest.Transactions;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +130,74 @@ class LostCommitsTest {
                     + "' AND NOT EXISTS (SELECT FROM rowlock.v_recovering)");
             Clients.fill(two, partition, 10);
             assertThat(Clients.readAll(two, partition, Map.of())).hasSize(30);
+        }
+    }
+
+    @Test
+    @LongTier
+    void aRollCallKeepsOffsetCommitsAndSkipsADrainedNode() throws Exception {
+        try (RowlockProcess one = node(1);
+                RowlockProcess two = node(2);
+                RowlockProcess three = node(3)) {
+            one.start();
+            two.start();
+            three.start();
+            TopicPartition partition =
+                    new TopicPartition(Clients.topic(one, "orders", List.of(List.of(1)), Map.of()), 0);
+            TestServers.commandLine("drain").run("-b", one.bootstrap(), "cluster", "drain", "3");
+            assertThat(sql("SELECT value FROM rowlock.config WHERE key = 'cordoned.node.ids'"))
+                    .containsExactly("3");
+            three.stop();
+            two.stop();
+            awaitRow("SELECT 1 FROM rowlock.coordinator_slot HAVING bool_and(node_id IS NOT DISTINCT FROM 1)");
+            sql("SELECT rowlock.start_roll_call()");
+            Wait.until("the lease has lapsed", () -> one.output().contains("has lapsed during a roll call"));
+
+            try (Admin admin = Clients.admin(one)) {
+                Wait.result(admin.alterConsumerGroupOffsets("billing", Map.of(partition, new OffsetAndMetadata(7)))
+                        .all()
+                        .toCompletionStage());
+                assertThat(TestServers.commandLine("unregister")
+                                .run("-b", one.bootstrap(), "cluster", "unregister", "3", "--yes")
+                                .err())
+                        .contains("The roll call waits for nodes 2, 3");
+                two.start();
+                assertThat(Clients.committed(admin, "billing")).containsEntry(partition, 7L);
+            }
+            assertThat(sql("SELECT 1 FROM rowlock.former_history")).isEmpty();
+
+            postgres.stopStandby();
+            sql("ALTER SYSTEM RESET synchronous_standby_names");
+            sql("SELECT pg_reload_conf()");
+            Clients.topic(one, "late", List.of(List.of(1)), Map.of());
+            postgres.promoteStoppedStandby();
+            Wait.await("a loss names its period and the group")
+                    .untilAsserted(() -> assertThat(one.output() + two.output())
+                            .contains(
+                                    "has lost commits that were made between",
+                                    "Groups that may read records again: billing."));
+        }
+    }
+
+    /** Both nodes have the same client address, as they do behind a pooler. */
+    @Test
+    @LongTier
+    void aNodeDoesNotQueueBehindAnotherNodesWaitForTheStandby() throws Exception {
+        try (RowlockProcess one = node(1);
+                RowlockProcess two = node(2)) {
+            one.start();
+            two.start();
+            postgres.stopStandby();
+            sql("SET synchronous_commit = local; UPDATE rowlock.cluster SET metadata_version = metadata_version + 1");
+
+            Wait.await("each node holds its own lock")
+                    .pollInterval(Cluster.QUERY_INTERVAL)
+                    .untilAsserted(() -> assertThat(sql("SELECT pid FROM pg_locks JOIN pg_stat_activity USING (pid)"
+                                    + " WHERE classid = 1919907683 AND granted AND application_name = 'rowlock'"))
+                            .hasSize(2));
+            // A controlled shutdown would wait for the standby too.
+            one.kill();
+            two.kill();
         }
     }
 

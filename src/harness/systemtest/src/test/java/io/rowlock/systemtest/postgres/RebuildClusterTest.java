@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Follows docs/manage/rebuild.md on three nodes whose database comes back empty while they run. */
+/** Follows docs/manage/postgresql-failover.md#rebuild-a-lost-database on three nodes whose database comes back empty while they run. */
 @SafetyTier
 class RebuildClusterTest {
     private static final int RECORDS = 50;

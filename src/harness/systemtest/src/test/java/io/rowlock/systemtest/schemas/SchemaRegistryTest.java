@@ -138,7 +138,7 @@ class SchemaRegistryTest {
                 .allMatch(response -> response.startsWith("200"));
         String before = second.get("/schemas?deleted=true");
         List<String> scripts = Pattern.compile("(?ms)^```bash\n(.*?)^```$")
-                .matcher(Files.readString(ProjectLayout.root().resolve("docs/deploy/migrating-schemas.md")))
+                .matcher(Files.readString(ProjectLayout.root().resolve("docs/deploy/migrating-from-kafka.md")))
                 .results()
                 .map(block -> block.group(1))
                 .toList();

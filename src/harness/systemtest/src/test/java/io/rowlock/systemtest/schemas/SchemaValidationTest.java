@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.Clients;
+import io.rowlock.systemtest.GuideSection;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.PageRun;
 import io.rowlock.systemtest.SampleSchemas;
@@ -12,13 +13,11 @@ import io.rowlock.systemtest.clients.KcatTest;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -256,7 +255,7 @@ class SchemaValidationTest {
     void theRecipePrintsWhatItsPageShows() throws IOException {
         KcatTest.kcatIsInstalled();
         try (PageRun run = new PageRun(node, postgres.access())) {
-            run.run(Files.readString(ProjectLayout.root().resolve("docs/recipes/validated-topic.md"))
+            run.run(GuideSection.read("recipes/streaming.md", "A topic that rejects bad data")
                     .replace("127.0.0.1:8080", "127.0.0.1:" + node.httpPort()));
         }
     }

@@ -84,16 +84,16 @@ class KeycloakTest {
                 "OAUTHBEARER",
                 "rowlock.broker.super.users",
                 SERVICE));
-        for (Map.Entry<String, String> page : Map.of(
-                        "oauth-providers.md", "rowlock.broker.sasl.oauthbearer.", "single-sign-on.md", "")
-                .entrySet()) {
-            String text = Files.readString(
-                    ProjectLayout.root().resolve("docs/security").resolve(page.getKey()));
+        String page = Files.readString(ProjectLayout.root().resolve("docs/security/authentication.md"));
+        Map<String, String> prefixes =
+                Map.of("### Keycloak", "rowlock.broker.sasl.oauthbearer.", "## Single sign-on for the console", "");
+        for (Map.Entry<String, String> section : prefixes.entrySet()) {
+            String text = page.substring(page.indexOf(section.getKey()));
             PageRun.code(text.replaceAll("(?m)^ +", ""), "properties")
                     .replaceAll("https://[\\w.]+/realms/\\w+", keycloak.issuer())
                     .lines()
                     .map(line -> line.split("=", 2))
-                    .forEach(pair -> settings.put(page.getValue() + pair[0], pair[1]));
+                    .forEach(pair -> settings.put(section.getValue() + pair[0], pair[1]));
         }
         return settings;
     }

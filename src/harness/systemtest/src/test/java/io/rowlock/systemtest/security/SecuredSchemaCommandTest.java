@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs {@code schema}, {@code produce} and {@code consume} as processes, with SASL_SSL to the node and HTTPS to its registry. */
 @LongTier
 class SecuredSchemaCommandTest {
-    private static final Path HTTP_GUIDE = ProjectLayout.root().resolve("docs/security/http.md");
+    private static final Path HTTP_GUIDE = ProjectLayout.root().resolve("docs/security/secure-a-cluster.md");
     private static final String STRANGER = "bob";
     private static final int DENIED = 4;
     private static final String SCHEMA = """

@@ -54,7 +54,21 @@ public final class ProjectLayout {
 
     /** The class path of the ledger test's service on Spring Boot. */
     public static String springLedgerClassPath() {
-        Path target = root().resolve("src/harness/spring-ledger-app/target");
+        return classPathOf("spring-ledger-app");
+    }
+
+    /** The ordinary year's service on Quarkus. */
+    public static Path yearAppJar() {
+        return built(root().resolve("src/harness/year-app/target/quarkus-app/quarkus-run.jar"));
+    }
+
+    /** The class path of the ordinary year's service on Spring Boot. */
+    public static String springYearClassPath() {
+        return classPathOf("spring-year-app");
+    }
+
+    private static String classPathOf(String application) {
+        Path target = root().resolve("src/harness/" + application + "/target");
         return built(target.resolve("classes")) + File.pathSeparator + built(target.resolve("libs")) + "/*";
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a range of seeds once, and reports every seed that fails or does not end. A history stays on one thread and shares no
- * state, so its seed alone determines it. System properties change the range: see docs/contributing/simulations.md.
+ * state, so its seed alone determines it. System properties change the range: see docs/contributing/testing.md#simulations.
  */
 public final class Seeds {
 

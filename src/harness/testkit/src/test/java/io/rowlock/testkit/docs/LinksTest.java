@@ -50,6 +50,16 @@ class LinksTest {
     }
 
     @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path docs = ROOT.resolve("docs");
+        List<String> pages = files("docs").stream()
+                .map(file -> docs.relativize(file).toString())
+                .filter(name -> name.endsWith(".md") && !name.equals("README.md"))
+                .toList();
+        assertThat(links(Files.readString(docs.resolve("README.md")))).containsAll(pages);
+    }
+
+    @Test
     void pagesNamedInSourcesManifestsAndScriptsExist() throws IOException {
         List<Path> sources = files("pom.xml", ".ci", "docker", "kubernetes", "src");
         sources.removeIf(file -> BINARY.matcher(file.toString()).matches());

@@ -87,6 +87,12 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         description = "Whether to write messages with `OutgoingCloudEventMetadata` as Cloud Events, and to add "
                 + "`IncomingCloudEventMetadata` to consumed events")
 @ConnectorAttribute(
+        name = "json-library",
+        type = "string",
+        direction = INCOMING_AND_OUTGOING,
+        description =
+                "The library for JSON keys and payloads: `jackson` or `jsonb`. By default, Jackson if the application has it")
+@ConnectorAttribute(
         name = "key.serializer",
         type = "string",
         direction = OUTGOING,
@@ -339,7 +345,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "string",
         direction = INCOMING,
         defaultValue = "latest",
-        description = "Where to start without a committed offset: `earliest`, `latest`, or `none` to fail")
+        description =
+                "Where a new group starts: `earliest`, `latest`, or `none` to fail. If you set `latest` without exactly-once, the channel also skips to the end after retention has overtaken it")
 @ConnectorAttribute(
         name = "client.rack",
         type = "string",

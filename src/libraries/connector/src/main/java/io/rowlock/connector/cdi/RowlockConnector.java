@@ -27,6 +27,7 @@ import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.SqlMethods;
 import io.rowlock.connector.sql.SqlModes;
 import io.rowlock.connector.sql.SqlRuntime;
+import io.rowlock.connector.support.StrictStreams;
 import io.rowlock.connector.transaction.ChannelTransactions;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -53,6 +54,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.eclipse.microprofile.config.Config;
@@ -77,6 +79,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     private final Map<Direction, List<ResolvedConfig>> configs =
             Map.of(Direction.INCOMING, new CopyOnWriteArrayList<>(), Direction.OUTGOING, new CopyOnWriteArrayList<>());
     private final SqlMethods sqlMethods = new SqlMethods();
+    private final AtomicBoolean hasClosedIncoming = new AtomicBoolean();
 
     @Inject
     ExecutionHolder execution;
@@ -105,6 +108,8 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         MigrationCheck migration = new MigrationCheck(beanManager);
         migration.checkIncoming(
                 settings.getChannel(), IncomingChannel.configuredGroup(settings).orElse(""));
+        new JsonCheck(beanManager)
+                .checkIncoming(settings.getChannel(), resolved.attributes(), beans.json(resolved.attributes()));
         SqlModes sql = sqlModes();
         ExactlyOnce exactlyOnce = sql.exactlyOnce(
                 settings,
@@ -155,6 +160,8 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         ConnectorAttributesOutgoingConfiguration settings =
                 new ConnectorAttributesOutgoingConfiguration(resolved.config());
         new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
+        new JsonCheck(beanManager)
+                .checkOutgoing(settings.getChannel(), resolved.attributes(), beans.json(resolved.attributes()));
         GuaranteeLog.outgoing(settings);
         if (settings.getOutbox()) {
             OutboxChannel outbox =
@@ -162,11 +169,11 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
             outboxes.add(outbox);
             sqlMethods.addOutbox(settings.getChannel(), outbox::write);
             sqlMethods.reactive().addOutbox(settings.getChannel(), outbox::send);
-            return outbox.subscriber();
+            return StrictStreams.subscriber(outbox.subscriber());
         }
         OutgoingChannel channel = new OutgoingChannel(vertx(), settings, resolved.attributes(), telemetry(), beans);
         outgoing.add(channel);
-        return channel.subscriber();
+        return StrictStreams.subscriber(channel.subscriber());
     }
 
     /** @throws IllegalArgumentException unless this connector has such an outgoing channel with a {@code transactional.id} */
@@ -250,9 +257,16 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     void close(
             @Observes(notifyObserver = Reception.IF_EXISTS) @Priority(50) @BeforeDestroyed(ApplicationScoped.class)
                     Object applicationEnds) {
-        closeAll(incoming, Inbound::close);
+        closeIncoming();
         closeAll(outgoing, OutgoingChannel::close);
         closeAll(outboxes, OutboxChannel::close);
+    }
+
+    /** Waits for the messages in process. A second call does nothing. */
+    public void closeIncoming() {
+        if (!hasClosedIncoming.getAndSet(true)) {
+            closeAll(incoming, Inbound::close);
+        }
     }
 
     /** Closes the channels concurrently. Each applies its own timeout. */

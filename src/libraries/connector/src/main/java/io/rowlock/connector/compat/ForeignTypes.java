@@ -25,6 +25,9 @@ public final class ForeignTypes {
 
     public static final boolean HAS_MICROMETER = isPresent("io.micrometer.core.instrument.Metrics");
 
+    public static final boolean HAS_JACKSON = isPresent("com.fasterxml.jackson.databind.ObjectMapper");
+    public static final boolean HAS_JSONB = isPresent("jakarta.json.bind.Jsonb");
+
     private ForeignTypes() {}
 
     private static boolean isPresent(String className) {

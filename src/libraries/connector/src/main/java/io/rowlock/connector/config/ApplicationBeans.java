@@ -11,8 +11,7 @@ import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.FileCheckpointStore;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.security.QuarkusTls;
-import io.rowlock.connector.serde.Encoder;
-import io.rowlock.connector.serde.GenericJson;
+import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.UserClasses;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.enterprise.context.Dependent;
@@ -70,14 +69,11 @@ public class ApplicationBeans {
         return defaults.isResolvable() ? defaults.get().groupProtocol() : "classic";
     }
 
-    /** @throws IllegalArgumentException if Jackson is missing */
-    public GenericJson json() {
-        try {
-            return new GenericJson(manager);
-        } catch (NoClassDefFoundError e) {
-            throw new IllegalArgumentException(
-                    Encoder.OBJECT_MAPPER + " needs Jackson. Add the dependency io.quarkus:quarkus-jackson", e);
-        }
+    /** @throws IllegalArgumentException if the channel's JSON library is unknown or missing */
+    public ChannelJson json(Map<String, String> attributes) {
+        return new ChannelJson(
+                attributes,
+                type -> manager.createInstance().select(type).stream().findFirst());
     }
 
     /** @throws IllegalArgumentException if Quarkus' TLS registry is missing, or has no such configuration */
@@ -129,7 +125,7 @@ public class ApplicationBeans {
             throw new IllegalArgumentException("checkpoint.state-store must be file, database or the"
                     + " @Identifier of a CheckpointStore.Factory, not " + name
                     + (name.startsWith("quarkus-hibernate")
-                            ? ". Copy its states to the store database, as docs/develop/connector-commits.md describes"
+                            ? ". Copy its states to the store database, as docs/develop/connector.md describes"
                             : ""));
         }
         return (group, attributes) -> databaseStores.get().create(channel, group, attributes);

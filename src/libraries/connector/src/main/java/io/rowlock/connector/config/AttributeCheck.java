@@ -199,7 +199,7 @@ public final class AttributeCheck {
 
     private boolean isReadByBuiltInSerde(String name) {
         return name.equals(Encoder.NULL_AS_NULL)
-                ? serdes.contains(Encoder.OBJECT_MAPPER)
+                ? serdes.contains(Encoder.OBJECT_MAPPER) || serdes.contains(Encoder.JSON)
                 : name.matches("((key|value)\\.)?(de)?serializer\\.encoding")
                         && serdes.stream().anyMatch(serde -> serde.matches(".*\\.(String|UUID)(S|Des)erializer"));
     }
@@ -241,6 +241,7 @@ public final class AttributeCheck {
     private static boolean isCustomSerde(String className) {
         return !className.isEmpty()
                 && !className.equals(Encoder.OBJECT_MAPPER)
+                && !className.equals(Encoder.JSON)
                 && !className.startsWith(Decoder.JSON_PREFIX)
                 && BasicFormat.forClassName(className, "Serializer") == null
                 && BasicFormat.forClassName(className, "Deserializer") == null;

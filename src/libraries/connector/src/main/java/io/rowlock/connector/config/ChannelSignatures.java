@@ -134,7 +134,8 @@ public final class ChannelSignatures {
                 .orElse(null);
     }
 
-    private static <T> Stream<T> members(Supplier<T[]> declared) {
+    /** Returns nothing for a class whose members need a library that is missing. */
+    public static <T> Stream<T> members(Supplier<T[]> declared) {
         try {
             return Arrays.stream(declared.get());
         } catch (LinkageError optionalDependencyMissing) {

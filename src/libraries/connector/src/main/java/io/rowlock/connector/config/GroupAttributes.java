@@ -31,7 +31,7 @@ import java.util.Optional;
         direction = INCOMING,
         defaultValue = "false",
         description =
-                "Whether the channel's transactional method takes its records from an [inbox](../develop/inbox.md): exactly once, and in the order of each key. `concurrency` sets the number of workers. Needs the Quarkus extension")
+                "Whether the channel's transactional method takes its records from an [inbox](../develop/inbox.md): exactly once, and in the order of each key. `concurrency` sets the number of workers. Needs the Quarkus extension, WildFly or Open Liberty")
 @ConnectorAttribute(
         name = Inbox.MAX_ATTEMPTS,
         type = "int",

@@ -38,7 +38,7 @@ public class PayloadConverter implements MessageConverter {
 
     @Inject
     void initialize(BeanManager beans, Instance<KeyValueExtractor> extractors) {
-        reader = new RecordConverter(beans);
+        reader = new RecordConverter();
         signatures = new ChannelSignatures(beans);
         keyed = new KeyedMultiConverter(reader, signatures, extractors);
     }

@@ -7,9 +7,7 @@ import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.compat.KafkaTypes;
 import io.rowlock.connector.compat.SmallRyeRecords;
-import io.rowlock.connector.serde.TypedReader;
 import io.rowlock.connector.support.ApiAccess;
-import jakarta.enterprise.inject.spi.BeanManager;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
@@ -23,11 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecordConverter {
 
     private final ApiAccess api = ApiAccess.get();
-    private final TypedReader reader;
-
-    public RecordConverter(BeanManager beans) {
-        reader = new TypedReader(beans);
-    }
 
     /** Whether this is a record wrapper type, which needs conversion even if the channel has deserializers. */
     static boolean isRecord(@Nullable Class<?> type) {
@@ -104,7 +97,7 @@ public final class RecordConverter {
     Object value(IncomingKafkaRecordMetadata<?, ?> source, @Nullable Type type) {
         return type == null || rawClass(type) == null || !api.decoderOf(source).defersPayloads()
                 ? source.getRecord().value()
-                : api.decoderOf(source).valueAs(api.recordOf(source), bytes -> reader.read(bytes, type));
+                : api.decoderOf(source).valueAs(api.recordOf(source), type);
     }
 
     static @Nullable Type typeArgument(@Nullable Type type, int index) {

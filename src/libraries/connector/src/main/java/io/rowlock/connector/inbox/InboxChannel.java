@@ -19,6 +19,7 @@ import io.rowlock.connector.support.Timers;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.JvmExit;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Multi;
@@ -32,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
 
 /** Runs one worker of a channel with {@code inbox=true}. It has one message in process, so its steps never overlap. */
 public final class InboxChannel implements Inbound {
@@ -64,6 +66,7 @@ public final class InboxChannel implements Inbound {
     private volatile long distrustedUntilNanos = System.nanoTime();
     private volatile boolean isClosed;
     private boolean isOpen;
+    private @Nullable InboxClaim lastClaim;
     private int failures;
     private long idleMillis;
 
@@ -81,7 +84,7 @@ public final class InboxChannel implements Inbound {
         setup = InboxSetup.of(config, attributes, exactlyOnce.failureStrategy());
         database = exactlyOnce.database();
         worker = new SerdeWorker(name);
-        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker);
+        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         context = new ChannelContext(vertx);
@@ -123,8 +126,9 @@ public final class InboxChannel implements Inbound {
         if (isClosed) {
             return Uni.createFrom().nothing();
         }
+        Uni<Void> released = lastClaim == null ? Uni.createFrom().voidItem() : lastClaim.releaseIfOwed();
         return isOpen
-                ? database.inOwnTransaction(setup.inbox()::reserve)
+                ? released.chain(() -> database.inOwnTransaction(setup.inbox()::reserve))
                 : setup.open(client.admin(), database)
                         .invoke(() -> isOpen = true)
                         .chain(this::reserve);
@@ -132,6 +136,7 @@ public final class InboxChannel implements Inbound {
 
     private Uni<Optional<Message<?>>> deliver(InboxRecord reserved) {
         InboxClaim claim = new InboxClaim(setup.inbox(), database, reserved);
+        lastClaim = claim;
         IncomingRecord record = claim.incoming();
         CompletableFuture<Void> processed = new CompletableFuture<>();
         long began = metrics.now();
@@ -141,14 +146,13 @@ public final class InboxChannel implements Inbound {
                 .handle((acked, nacked) -> {
                     metrics.processingEnded(record.topic(), began, nacked);
                     metrics.oldest(null);
-                    return claim.settle(nacked);
+                    return claim.settle(nacked, isClosed || JvmExit.hasBegun());
                 })
                 .thenCompose(Uni::subscribeAsCompletionStage)
                 .whenComplete((done, failure) ->
                         distrustedUntilNanos = System.nanoTime() + (failure == null ? 0 : DISTRUST.toNanos()));
         if (isClosed) {
-            // The record returns when its reservation ends, without a counted attempt.
-            claim.abandon();
+            // The claim returns its attempt, because the channel is stopping.
             processed.complete(null);
             return Uni.createFrom().nothing();
         }
@@ -207,6 +211,7 @@ public final class InboxChannel implements Inbound {
     @Override
     public Uni<Void> close() {
         isClosed = true;
+        metrics.close();
         return Uni.createFrom()
                 .completionStage(settled.copy().orTimeout(grace.toMillis(), TimeUnit.MILLISECONDS))
                 .onFailure()

@@ -5,11 +5,15 @@ import io.rowlock.client.RecordHeader;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.sql.ClaimAttempt;
 import io.rowlock.connector.sql.Database;
+import io.rowlock.connector.sql.Rollbacks;
 import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
+import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
+import java.sql.SQLTransientException;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +28,10 @@ final class InboxClaim implements ClaimAttempt {
     /** Whether the record is processed, or belongs to another worker. */
     private volatile boolean isDone;
 
+    private volatile boolean owesRelease;
+
     private volatile @Nullable Throwable problem;
+    private volatile @Nullable Throwable failure;
 
     InboxClaim(Inbox inbox, Database database, InboxRecord record) {
         this.inbox = inbox;
@@ -68,13 +75,27 @@ final class InboxClaim implements ClaimAttempt {
         isDone = true;
     }
 
-    void abandon() {
-        isDone = true;
+    /** Returns the attempt if the record was not at fault, and that has not succeeded yet. An expired reservation would count as a crash. */
+    Uni<Void> releaseIfOwed() {
+        return owesRelease
+                ? database.inOwnTransaction(record::release)
+                        .invoke(() -> owesRelease = false)
+                        .replaceWithVoid()
+                : Uni.createFrom().voidItem();
+    }
+
+    private Uni<Void> release(Throwable cause, boolean isRoutine) {
+        owesRelease = true;
+        LOG.log(Level.DEBUG, () -> "The attempt for " + incoming() + " does not count", cause);
+        return releaseIfOwed()
+                .chain(() -> isRoutine
+                        ? Uni.createFrom().voidItem()
+                        : Uni.createFrom().<Void>failure(cause));
     }
 
     @Override
-    public boolean countsAttempts() {
-        return true;
+    public void failed(Throwable cause) {
+        failure = cause;
     }
 
     @Override
@@ -83,18 +104,25 @@ final class InboxClaim implements ClaimAttempt {
     }
 
     /**
-     * Counts the attempt unless it has committed. Fails if the database was at fault, and the record then returns when its reservation ends.
+     * Counts the attempt unless it has committed, or the application is stopping. Fails if the database was at fault.
      *
      * @param nacked null after an ack
      */
-    Uni<Void> settle(@Nullable Throwable nacked) {
+    Uni<Void> settle(@Nullable Throwable nacked, boolean isStopping) {
         Throwable early = problem;
         if (isDone) {
             return Uni.createFrom().voidItem();
         } else if (early != null) {
-            return Uni.createFrom().failure(early);
+            return release(early, SqlFailures.isConflict(early));
         }
-        Throwable reason = nacked == null ? new IllegalStateException("The transaction did not commit") : nacked;
+        Throwable reason =
+                nacked == null ? Objects.requireNonNullElseGet(failure, () -> Rollbacks.marked(null)) : nacked;
+        if (isStopping || SqlFailures.isTransient(reason)) {
+            return release(
+                    new SQLTransientException(
+                            "The attempt for " + incoming() + " does not count: " + SqlFailures.of(reason), reason),
+                    isStopping || SqlFailures.isConflict(reason));
+        }
         LOG.log(
                 Level.WARNING,
                 "Attempt " + (record.attempts() + 1) + " for " + incoming() + " in inbox " + inbox.name() + " failed",

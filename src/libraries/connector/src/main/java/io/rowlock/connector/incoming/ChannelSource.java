@@ -7,8 +7,10 @@ import io.rowlock.connector.IncomingKafkaRecord;
 import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.commit.PartitionAckTracker;
+import io.rowlock.connector.commit.Redelivery;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
@@ -18,6 +20,7 @@ import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.connector.transaction.PartitionLeases;
 import io.rowlock.connector.transaction.PartitionLeases.Lease;
+import io.rowlock.positions.JvmExit;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -25,6 +28,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -36,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * strategy.
  */
 final class ChannelSource {
+
+    private static final System.Logger LOG = System.getLogger(ChannelSource.class.getName());
 
     /** The parts that all sources of a channel share. */
     record Shared(
@@ -68,14 +75,21 @@ final class ChannelSource {
     private final ChannelCommitter committer;
     private final PartitionLeases leases;
     private final @Nullable PositionHandler positions;
+    private final Redelivery redelivery;
     private final Consumer consumer;
+    private volatile boolean isClosing;
+
+    /** Whether a record has failed during a stop. The ack of a later one could commit past it. */
+    private volatile boolean isInterrupted;
 
     ChannelSource(
             Shared shared,
             ChannelCommitter committer,
             PartitionLeases leases,
             @Nullable PositionHandler positions,
+            Redelivery redelivery,
             Consumer consumer) {
+        this.redelivery = redelivery;
         this.shared = shared;
         this.committer = committer;
         this.leases = leases;
@@ -216,7 +230,7 @@ final class ChannelSource {
     private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(AdmittedRecord admitted, Runnable onProcessed) {
         DeliveredRecord delivery = admitted.delivery();
         committer.begin(delivery);
-        if (delivery.partition().isRevoked()) {
+        if (delivery.partition().isRevoked() || isInterrupted) {
             delivery.release();
             return Uni.createFrom().nullItem();
         }
@@ -246,19 +260,30 @@ final class ChannelSource {
                         admitted.decoder().apply(record),
                         admitted.lease(),
                         handlerMetadata,
-                        any -> {
-                            recordOutcome(delivery, record, null);
-                            return committer.done(delivery, record).whenComplete((done, failure) -> {
-                                onProcessed.run();
-                                if (failure != null) {
-                                    // The runtime requests no more messages after this, so release the partitions.
-                                    shared.failChannel().accept(failure);
-                                }
-                            });
-                        },
+                        any -> ack(delivery, record, onProcessed),
                         (reason, with) -> fail(delivery, record, reason, with)
                                 .invoke(onProcessed)
                                 .subscribeAsCompletionStage());
+    }
+
+    private CompletionStage<Void> ack(DeliveredRecord delivery, IncomingRecord record, Runnable onProcessed) {
+        Throwable hidden = positions == null ? null : positions.hiddenFailure(record);
+        if (hidden != null) {
+            return fail(delivery, record, hidden, null).invoke(onProcessed).subscribeAsCompletionStage();
+        }
+        recordOutcome(delivery, record, null);
+        if (isInterrupted) {
+            delivery.release();
+            return CompletableFuture.completedFuture(null);
+        }
+        redelivery.passed(delivery);
+        return committer.done(delivery, record).whenComplete((done, failure) -> {
+            onProcessed.run();
+            if (failure != null) {
+                // The runtime requests no more messages after this, so release the partitions.
+                shared.failChannel().accept(failure);
+            }
+        });
     }
 
     /** Records metrics only for the first outcome, because an application may ack or nack a message twice. */
@@ -268,23 +293,35 @@ final class ChannelSource {
         }
     }
 
-    /** Applies the failure strategy. Fails if the channel stops as a result. */
+    /** Applies the failure strategy, unless a stop or the database is the cause. Fails if the channel stops as a result. */
     private Uni<Void> fail(
             DeliveredRecord delivery, IncomingRecord record, Throwable reason, @Nullable Metadata metadata) {
         recordOutcome(delivery, record, reason);
-        return Uni.createFrom()
-                .deferred(
-                        () -> shared.failures().handle(record, reason, metadata == null ? Metadata.empty() : metadata))
-                .chain(() -> Uni.createFrom().completionStage(() -> committer.failed(delivery, record)))
-                .onFailure()
-                .invoke(failure -> {
-                    delivery.release();
-                    shared.failChannel().accept(failure);
-                });
+        if (isClosing || JvmExit.hasBegun()) {
+            isInterrupted = true;
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Record {0} has failed while its channel stops, and will be read again: {1}",
+                    record,
+                    reason);
+            delivery.release();
+            return Uni.createFrom().voidItem();
+        }
+        Uni<Void> handled = redelivery.takesOver(record, reason)
+                ? redelivery.retry(consumer, delivery, record, reason)
+                : Uni.createFrom()
+                        .deferred(() -> shared.failures()
+                                .handle(record, reason, metadata == null ? Metadata.empty() : metadata))
+                        .chain(() -> Uni.createFrom().completionStage(() -> committer.failed(delivery, record)))
+                        .invoke(() -> redelivery.passed(delivery));
+        return handled.onFailure().invoke(failure -> {
+            delivery.release();
+            shared.failChannel().accept(failure);
+        });
     }
 
-    Optional<String> blockage() {
-        return positions == null ? Optional.empty() : positions.blockage();
+    List<Blockage> blockages() {
+        return redelivery.blockages();
     }
 
     Optional<String> stall() {
@@ -301,6 +338,7 @@ final class ChannelSource {
 
     /** Completes when the records in process are acknowledged and committed, or after {@code limit}. */
     Uni<Void> close(Duration limit) {
+        isClosing = true;
         return consumer.close(limit);
     }
 }

@@ -14,6 +14,8 @@ import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.CommitStrategy;
 import io.rowlock.connector.commit.DeliveredRecord;
+import io.rowlock.connector.commit.OutageRedelivery;
+import io.rowlock.connector.commit.Redelivery;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
 import io.rowlock.connector.config.GroupAttributes;
@@ -21,6 +23,7 @@ import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.fault.RetryGroups;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
@@ -39,10 +42,12 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -61,6 +66,9 @@ public final class IncomingChannel implements Inbound {
 
     /** How long closing waits for a deserializer before it interrupts it. The records are not delivered any more. */
     private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
+
+    /** The failure strategies that give a record up sooner or later. */
+    private static final Set<String> GIVING_UP = Set.of("ignore", "dead-letter-queue", "delayed-retry-topic");
 
     private final ConnectorAttributesIncomingConfiguration config;
     private final Map<String, String> attributes;
@@ -105,7 +113,8 @@ public final class IncomingChannel implements Inbound {
         revokeTimeout = Duration.ofMillis(config.getRevokeTimeout());
         unackedWarningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
         worker = new SerdeWorker(name);
-        RecordDecoder decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker);
+        RecordDecoder decoder =
+                new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         client.connect();
         health = new ChannelHealth(config, client);
@@ -165,7 +174,7 @@ public final class IncomingChannel implements Inbound {
             RebalanceListener applicationListener) {
         String group = Objects.requireNonNull(consumer.group()).id();
         PositionHandler positions =
-                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, group, client.eventLoop(), this::fail);
+                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, group, client, this::fail);
         CommitStrategy strategy = positions == null ? configured : CommitStrategy.CUSTOM;
         CommitHandler handler = positions == null && strategy == CommitStrategy.CUSTOM
                 ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, group, attributes)
@@ -183,6 +192,12 @@ public final class IncomingChannel implements Inbound {
         RebalanceListener listener = new ChainedRebalanceListener(
                 commits,
                 handler == null ? applicationListener : new ChainedRebalanceListener(handler, applicationListener));
+        Redelivery redelivery = positions == null ? Redelivery.NONE : positions;
+        if (resumes && strategy == CommitStrategy.THROTTLED && GIVING_UP.contains(config.getFailureStrategy())) {
+            OutageRedelivery outages = new OutageRedelivery(name, commits, client.eventLoop());
+            listener = new ChainedRebalanceListener(outages, listener);
+            redelivery = outages;
+        }
         ConsumerConfig settings = consumer;
         if (positions != null) {
             // The client's commits have no tag, so the next owner would take them for an operator's reset.
@@ -198,7 +213,10 @@ public final class IncomingChannel implements Inbound {
                 new ChainedRebalanceListener(leases, listener),
                 new GroupAttributes(attributes).protocol(beans.defaultGroupProtocol()));
         config.getClientRack().ifPresent(reader::preferRack);
-        return new ChannelSource(shared, commits, leases, positions, reader);
+        if (positions != null || !attributes.containsKey("auto.offset.reset")) {
+            reader.keepBacklog();
+        }
+        return new ChannelSource(shared, commits, leases, positions, redelivery, reader);
     }
 
     public static Optional<String> configuredGroup(ConnectorAttributesIncomingConfiguration config) {
@@ -311,20 +329,23 @@ public final class IncomingChannel implements Inbound {
                 .findAny()
                 .orElse(null));
         metrics.oldest(oldest == null ? null : oldest.startNanos());
-        if (slowest == null) {
-            health.warning(sources().stream()
-                    .flatMap(source -> source.blockage().stream())
-                    .findAny()
-                    .orElse(null));
-        } else if (slowest != lastWarned) {
-            String text = slowest + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
+        List<Blockage> blockages = sources().stream()
+                .flatMap(source -> source.blockages().stream())
+                .filter(Blockage::isLasting)
+                .sorted(Comparator.comparing(Blockage::since))
+                .toList();
+        metrics.blocked(blockages);
+        shared.meters().blocked(blockages);
+        String slow =
+                slowest == null ? null : slowest + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
+        if (slow != null && slowest != lastWarned) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Channel {0}: {1}; other records are still being delivered",
                     name,
-                    text);
-            health.warning(text);
+                    slow);
         }
+        health.warning(blockages.isEmpty() ? slow : Blockage.describe(blockages));
         lastWarned = slowest;
     }
 
@@ -332,6 +353,7 @@ public final class IncomingChannel implements Inbound {
     public Uni<Void> close() {
         periodicTask.cancel(false);
         shared.meters().close();
+        metrics.close();
         if (!config.getGracefulShutdown()) {
             sources().forEach(source -> source.commits().disableRevokeWait());
         }

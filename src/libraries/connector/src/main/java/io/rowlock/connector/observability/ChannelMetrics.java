@@ -6,7 +6,9 @@ import io.opentelemetry.api.common.AttributesBuilder;
 import io.opentelemetry.api.metrics.DoubleHistogram;
 import io.opentelemetry.api.metrics.LongUpDownCounter;
 import io.opentelemetry.api.metrics.Meter;
+import io.opentelemetry.api.metrics.ObservableDoubleGauge;
 import io.rowlock.ports.Clock;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +20,19 @@ public final class ChannelMetrics {
 
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
+    static final String BLOCKED = "rowlock.channel.blocked";
+    static final String BLOCKED_HELP = "Time for which a channel has been retrying one record";
+
     private final String channel;
     private final Clock clock;
     private final DoubleHistogram sending;
     private final DoubleHistogram processing;
     private final LongUpDownCounter inProcess;
+    private final ObservableDoubleGauge oldest;
+    private final ObservableDoubleGauge blocked;
     private final Attributes channelAttributes;
     private volatile @Nullable Long oldestStartNanos;
+    private volatile List<Blockage> blockages = List.of();
 
     public ChannelMetrics(OpenTelemetry telemetry, String channel, Clock clock) {
         this.channel = channel;
@@ -43,13 +51,21 @@ public final class ChannelMetrics {
                 .setUnit("{message}")
                 .setDescription("Messages delivered to the application and not yet acknowledged")
                 .build();
-        meter.gaugeBuilder("rowlock.channel.oldest")
+        oldest = meter.gaugeBuilder("rowlock.channel.oldest")
                 .setUnit("s")
                 .setDescription("Time for which the oldest unacknowledged message has been in process")
                 .buildWithCallback(gauge -> {
                     Long start = oldestStartNanos;
                     gauge.record(start == null ? 0 : seconds(start), channelAttributes);
                 });
+        blocked = meter.gaugeBuilder(BLOCKED)
+                .setUnit("s")
+                .setDescription(BLOCKED_HELP)
+                .buildWithCallback(gauge -> blockages.forEach(each -> {
+                    AttributesBuilder attributes = channelAttributes.toBuilder();
+                    each.labels().forEach(attributes::put);
+                    gauge.record(each.seconds(), attributes.build());
+                }));
     }
 
     public long now() {
@@ -91,5 +107,15 @@ public final class ChannelMetrics {
     /** @param startNanos when the oldest record in process was delivered, or null if there is none */
     public void oldest(@Nullable Long startNanos) {
         oldestStartNanos = startNanos;
+    }
+
+    public void blocked(List<Blockage> current) {
+        blockages = current;
+    }
+
+    /** Removes the gauges, because a server's OpenTelemetry may outlive the application. */
+    public void close() {
+        oldest.close();
+        blocked.close();
     }
 }

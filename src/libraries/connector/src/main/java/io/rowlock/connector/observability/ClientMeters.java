@@ -32,6 +32,8 @@ public interface ClientMeters {
 
     default void sent(OutgoingRecord record, boolean isWritten) {}
 
+    default void blocked(List<Blockage> current) {}
+
     /** Removes the meters. */
     default void close() {}
 }

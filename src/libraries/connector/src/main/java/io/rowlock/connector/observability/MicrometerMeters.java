@@ -4,6 +4,8 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.rowlock.client.Admin;
 import io.rowlock.client.Consumer;
@@ -52,6 +54,7 @@ final class MicrometerMeters implements ClientMeters {
     // Guarded by this.
     private final Map<TopicPartition, Lag> lags = new HashMap<>();
     private final List<Meter> meters = new ArrayList<>();
+    private final MultiGauge blocked;
     private Tags tags = Tags.empty();
 
     /** Null before the start and after closing. */
@@ -61,6 +64,11 @@ final class MicrometerMeters implements ClientMeters {
         this.role = role;
         this.clientId = clientId;
         this.channel = channel;
+        this.blocked = MultiGauge.builder(ChannelMetrics.BLOCKED)
+                .baseUnit("seconds")
+                .description(ChannelMetrics.BLOCKED_HELP)
+                .tag("channel", channel)
+                .register(Metrics.globalRegistry);
     }
 
     static ClientMeters create(String role, String clientId, String channel) {
@@ -209,7 +217,21 @@ final class MicrometerMeters implements ClientMeters {
     }
 
     @Override
+    public synchronized void blocked(List<Blockage> current) {
+        if (sampling != null) {
+            blocked.register(current.stream()
+                    .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
+                            Tags.of(each.labels().entrySet().stream()
+                                    .map(label -> Tag.of(label.getKey(), label.getValue()))
+                                    .toList()),
+                            each::seconds))
+                    .toList());
+        }
+    }
+
+    @Override
     public synchronized void close() {
+        blocked(List.of());
         updateLag(Map.of(), Map.of());
         if (sampling != null) {
             sampling.cancel(false);

@@ -173,6 +173,7 @@ public final class OutboxChannel {
     }
 
     public Uni<Void> close() {
+        metrics.close();
         return worker.close(closeTimeout);
     }
 }

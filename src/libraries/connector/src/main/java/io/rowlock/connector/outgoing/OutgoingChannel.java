@@ -164,6 +164,7 @@ public final class OutgoingChannel {
     /** Stops accepting messages. Completes when the messages in flight are written, or after the close timeout. */
     public Uni<Void> close() {
         meters.close();
+        metrics.close();
         sender.cancel();
         return worker.close(closeTimeout)
                 .chain(() -> transactions == null ? producer.close(closeTimeout) : transactions.close(closeTimeout))

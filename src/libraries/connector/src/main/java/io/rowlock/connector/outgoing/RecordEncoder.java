@@ -18,6 +18,7 @@ import io.rowlock.connector.compat.SmallRyeMetadata;
 import io.rowlock.connector.compat.UpstreamRecord;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.reply.ReplyConsumer;
+import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Encoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.support.ApiAccess;
@@ -88,8 +89,8 @@ final class RecordEncoder {
     private Encoder encoder(
             @Nullable String className, boolean isKey, Map<String, String> attributes, ApplicationBeans beans) {
         Encoder encoder = className != null && className.strip().equals(Encoder.OBJECT_MAPPER)
-                ? Encoder.objectMapper(beans.json(), attributes)
-                : Encoder.of(className, isKey, attributes, worker);
+                ? Encoder.json(beans.json(Map.of(ChannelJson.ATTRIBUTE, ChannelJson.JACKSON)), attributes)
+                : Encoder.of(className, isKey, attributes, worker, beans.json(attributes));
         SerializationFailureHandler<Object> handler = beans.serializationFailures(
                 attributes.get((isKey ? "key" : "value") + "-serialization-failure-handler"));
         return handler == null

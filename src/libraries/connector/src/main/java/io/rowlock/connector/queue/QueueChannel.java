@@ -87,7 +87,7 @@ public final class QueueChannel implements Inbound {
         // The attribute check has rejected patterns and fixed partitions.
         Subscription.Topics topics = (Subscription.Topics) TopicSelection.of(config, Set.of());
         worker = new SerdeWorker(name);
-        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker);
+        decoder = new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
         client = ClientConfigMapper.createClient(vertx, config, attributes, beans);
         failures = FailureStrategy.of(config, attributes, client, beans, null);
         client.connect();
@@ -201,6 +201,8 @@ public final class QueueChannel implements Inbound {
     @Override
     public Uni<Void> close() {
         periodicCheck.cancel(false);
+        metrics.close();
+        outcomes.beginStop();
         return consumer.close(grace)
                 .onItemOrFailure()
                 .transformToUni((done, failure) -> failures.close())

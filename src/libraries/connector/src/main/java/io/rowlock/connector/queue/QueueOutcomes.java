@@ -6,6 +6,7 @@ import io.rowlock.connector.ShareGroupAcknowledgement;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.positions.JvmExit;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
@@ -42,12 +43,12 @@ final class QueueOutcomes {
         CompletionStage<Void> nack(Throwable reason, @Nullable Metadata metadata) {
             AcknowledgeType byDefault =
                     decoder.unreadableRecord(reason) == null ? settings.onNack() : settings.onUnreadable();
-            return end(chosen(metadata).orElse(byDefault), reason, metadata);
+            return end(chosen(metadata).orElse(isStopping() ? AcknowledgeType.RELEASE : byDefault), reason, metadata);
         }
 
         /** Ends a record for which no message could be created. */
         CompletionStage<Void> unreadable(Throwable reason) {
-            return end(settings.onUnreadable(), reason, null);
+            return end(isStopping() ? AcknowledgeType.RELEASE : settings.onUnreadable(), reason, null);
         }
 
         private Optional<AcknowledgeType> chosen(@Nullable Metadata metadata) {
@@ -121,6 +122,7 @@ final class QueueOutcomes {
     private final ChannelMetrics metrics;
     private final Consumer<Throwable> failChannel;
     private final Set<InProcess> inProcess = ConcurrentHashMap.newKeySet();
+    private volatile boolean isClosing;
 
     QueueOutcomes(
             String channel,
@@ -155,5 +157,14 @@ final class QueueOutcomes {
         return inProcess.stream()
                 .max(Comparator.comparingLong(each -> now - each.startNanos))
                 .orElse(null);
+    }
+
+    /** From now on, a failure is not the record's, and returns it to the queue. */
+    void beginStop() {
+        isClosing = true;
+    }
+
+    private boolean isStopping() {
+        return isClosing || JvmExit.hasBegun();
     }
 }

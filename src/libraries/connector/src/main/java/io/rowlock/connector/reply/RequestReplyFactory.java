@@ -7,9 +7,9 @@ import io.rowlock.connector.config.Attribute;
 import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ClientConfigMapper;
 import io.rowlock.connector.config.ResolvedConfig;
+import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.SerdeWorker;
-import io.rowlock.connector.serde.TypedReader;
 import io.smallrye.reactive.messaging.ChannelRegistry;
 import io.smallrye.reactive.messaging.EmitterConfiguration;
 import io.smallrye.reactive.messaging.EmitterFactory;
@@ -24,7 +24,6 @@ import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.Reception;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Typed;
-import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.InjectionPoint;
 import jakarta.inject.Inject;
 import java.lang.reflect.ParameterizedType;
@@ -32,6 +31,8 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Channel;
@@ -48,6 +49,7 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
     private static final Duration SERDE_CLOSE_LIMIT = Duration.ofSeconds(1);
 
     private final List<ReplyConsumer> all = new CopyOnWriteArrayList<>();
+    private final Map<String, ChannelJson> jsonOfChannels = new ConcurrentHashMap<>();
     private final List<SerdeWorker> workers = new CopyOnWriteArrayList<>();
 
     @Inject
@@ -58,9 +60,6 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
 
     @Inject
     Config config;
-
-    @Inject
-    BeanManager beans;
 
     @Inject
     ApplicationBeans applicationBeans;
@@ -92,8 +91,10 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
                 channel.getOptionalValue("reply.timeout", Integer.class).orElse(TIMEOUT_MS));
         SerdeWorker worker = new SerdeWorker(emitter.name() + "-replies");
         workers.add(worker);
+        ChannelJson json = applicationBeans.json(resolved.attributes());
+        jsonOfChannels.put(emitter.name(), json);
         Decoder decoder = settings.getReplyValueDeserializer()
-                .map(className -> Decoder.of(className, false, resolved.attributes(), worker))
+                .map(className -> Decoder.of(className, false, resolved.attributes(), worker, json))
                 .orElse(null);
         Attribute shared = attributes.get("value.deserializer");
         if (decoder == null && shared != null) {
@@ -114,8 +115,8 @@ public class RequestReplyFactory implements EmitterFactory<RequestReplyEmitter<O
         RequestReplyEmitter<Q, A> emitter =
                 registry.getEmitter(ChannelProducer.getChannelName(where), KafkaRequestReply.class);
         Type replyType = ((ParameterizedType) where.getType()).getActualTypeArguments()[1];
-        TypedReader reader = new TypedReader(beans);
-        emitter.setReplyReader(bytes -> reader.read(bytes, replyType));
+        ChannelJson json = Objects.requireNonNull(jsonOfChannels.get(ChannelProducer.getChannelName(where)));
+        emitter.setReplyReader(bytes -> json.readByType(bytes, replyType));
         return emitter;
     }
 

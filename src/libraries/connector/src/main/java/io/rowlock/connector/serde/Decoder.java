@@ -3,7 +3,6 @@ package io.rowlock.connector.serde;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.Deserializer;
 import io.rowlock.connector.compat.ForeignTypes;
-import jakarta.enterprise.inject.spi.CDI;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Decoder {
 
-    /** With a class name appended, names the deserializer that reads JSON with the application's {@code ObjectMapper}. */
+    /** With a class name appended, names the deserializer that reads JSON with the channel's library. */
     String JSON_PREFIX = "json:";
 
     /**
@@ -23,7 +22,8 @@ public interface Decoder {
     Object decode(String topic, List<RecordHeader> headers, byte @Nullable [] bytes);
 
     /** @throws IllegalArgumentException if there is no such deserializer */
-    static Decoder of(String className, boolean isKey, Map<String, String> attributes, SerdeWorker worker) {
+    static Decoder of(
+            String className, boolean isKey, Map<String, String> attributes, SerdeWorker worker, ChannelJson json) {
         String name = className.strip();
         BasicFormat<?> format = BasicFormat.forClassName(name, "Deserializer");
         if (format != null) {
@@ -32,7 +32,6 @@ public interface Decoder {
         }
         if (name.startsWith(JSON_PREFIX)) {
             Class<?> type = UserClasses.load(name.substring(JSON_PREFIX.length()));
-            GenericJson json = new GenericJson(CDI.current().getBeanManager());
             return (topic, headers, bytes) -> bytes == null ? null : json.read(bytes, type);
         }
         if (name.matches("io\\.quarkus\\.kafka\\.client\\.serialization\\.(ObjectMapper|Jsonb)Deserializer")) {

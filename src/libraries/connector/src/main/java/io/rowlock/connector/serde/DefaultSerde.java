@@ -7,8 +7,8 @@ import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.Json;
 
 /**
- * The format of channels that name no serializer or deserializer. Basic types use Kafka's formats. All other types are
- * JSON, through Vert.x's mapper, which has the application's settings in Quarkus too.
+ * Kafka's formats for basic types, and JSON through Vert.x's mapper for all others. That mapper has the application's settings in
+ * Quarkus. A channel's keys and payloads go through {@link ChannelJson} instead.
  */
 public final class DefaultSerde {
 

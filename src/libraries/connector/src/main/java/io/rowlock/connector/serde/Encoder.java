@@ -24,8 +24,11 @@ public interface Encoder {
      */
     byte @Nullable [] encode(String topic, List<RecordHeader> headers, @Nullable Object value);
 
-    /** The built-in form of {@link #OBJECT_MAPPER}. */
-    static Encoder objectMapper(GenericJson json, Map<String, String> attributes) {
+    /** Names the serializer that writes every value as JSON, with the channel's library. */
+    String JSON = "json";
+
+    /** The serializer {@link #JSON}, and the built-in form of {@link #OBJECT_MAPPER}. */
+    static Encoder json(ChannelJson json, Map<String, String> attributes) {
         boolean keepsNull = Boolean.parseBoolean(attributes.get(NULL_AS_NULL));
         return (topic, headers, value) -> value == null && keepsNull ? null : json.write(value);
     }
@@ -35,11 +38,19 @@ public interface Encoder {
      * @throws IllegalArgumentException if there is no such serializer
      */
     @SuppressWarnings("unchecked")
-    static Encoder of(@Nullable String className, boolean isKey, Map<String, String> attributes, SerdeWorker worker) {
+    static Encoder of(
+            @Nullable String className,
+            boolean isKey,
+            Map<String, String> attributes,
+            SerdeWorker worker,
+            ChannelJson json) {
         if (className == null) {
-            return (topic, headers, value) -> value == null ? null : DefaultSerde.write(value);
+            return (topic, headers, value) -> value == null ? null : json.writeByType(value);
         }
         String name = className.strip();
+        if (name.equals(JSON)) {
+            return json(json, attributes);
+        }
         BasicFormat<?> format = BasicFormat.forClassName(name, "Serializer");
         if (format != null) {
             BasicFormat<?> configured = format.configured(isKey, "serializer", attributes);

@@ -12,6 +12,7 @@ import io.rowlock.connector.compat.SmallRyeRecords;
 import io.rowlock.connector.support.ApiAccess;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.ce.IncomingCloudEventMetadata;
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -36,6 +37,7 @@ public final class RecordDecoder {
             @Nullable Object value) {}
 
     private final SerdeWorker worker;
+    private final ChannelJson json;
     private final @Nullable Decoder keys;
     private final @Nullable Decoder values;
     private final @Nullable DeserializationFailureHandler<?> keyFailures;
@@ -50,13 +52,15 @@ public final class RecordDecoder {
             ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             Function<@Nullable String, @Nullable DeserializationFailureHandler<?>> failureHandlers,
-            SerdeWorker worker) {
+            SerdeWorker worker,
+            ChannelJson json) {
         this.worker = worker;
+        this.json = json;
         keys = config.getKeyDeserializer()
-                .map(name -> Decoder.of(name, true, attributes, worker))
+                .map(name -> Decoder.of(name, true, attributes, worker, json))
                 .orElse(null);
         values = config.getValueDeserializer()
-                .map(name -> Decoder.of(name, false, attributes, worker))
+                .map(name -> Decoder.of(name, false, attributes, worker, json))
                 .orElse(null);
         keyFailures = failureHandlers.apply(attributes.get("key-deserialization-failure-handler"));
         valueFailures = failureHandlers.apply(attributes.get("value-deserialization-failure-handler"));
@@ -127,16 +131,19 @@ public final class RecordDecoder {
     /** Deserializes the key as {@code type}. Only for channels without a key deserializer. */
     public @Nullable Object keyAs(IncomingRecord record, Class<?> type) {
         return read(
-                (topic, headers, key) -> key == null ? null : DefaultSerde.read(key, type),
+                (topic, headers, key) -> key == null ? null : json.readByType(key, type),
                 record,
                 record.headers(),
                 true);
     }
 
-    /** Deserializes the payload with {@code reader}. Only for channels without a value deserializer. */
-    public @Nullable Object valueAs(IncomingRecord record, Function<byte[], Object> reader) {
+    /** Deserializes the payload as {@code type}. Only for channels without a value deserializer. */
+    public @Nullable Object valueAs(IncomingRecord record, Type type) {
         return read(
-                (topic, headers, value) -> value == null ? null : reader.apply(value), record, record.headers(), false);
+                (topic, headers, value) -> value == null ? null : json.readByType(value, type),
+                record,
+                record.headers(),
+                false);
     }
 
     /** Returns the record that this decoder failed to read with this exception, or null for any other exception. */

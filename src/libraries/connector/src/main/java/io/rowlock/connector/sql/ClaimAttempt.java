@@ -35,10 +35,8 @@ public interface ClaimAttempt {
 
     void committed();
 
-    /** Whether it must learn of each rollback. A position shows one by itself, with the next record. */
-    default boolean countsAttempts() {
-        return false;
-    }
+    /** Notes a failure of the method's body, which an outer interceptor may hide from the channel. */
+    void failed(Throwable failure);
 
     /** Notes a failure before the method's body. The records are not at fault, so the failure strategy must not see it. */
     void failedEarly(Throwable problem);

@@ -76,7 +76,7 @@ public final class DatabaseCheckpointStore implements CheckpointStore {
                                 "Group " + group
                                         + " has newer states in Quarkus' state store than in rowlock_checkpoint: "
                                         + uncopied
-                                        + ". Copy them as docs/develop/connector-commits.md describes, or delete them",
+                                        + ". Copy them as docs/develop/connector.md describes, or delete them",
                                 null);
                     }
                 });
@@ -124,7 +124,7 @@ public final class DatabaseCheckpointStore implements CheckpointStore {
                 .transform(failure -> new UnusableCheckpointException(
                         "Group " + group
                                 + " cannot use the table rowlock_checkpoint. Create it in PostgreSQL and grant access,"
-                                + " as docs/develop/connector-commits.md describes: "
+                                + " as docs/develop/connector.md describes: "
                                 + SqlFailures.of(failure).getMessage(),
                         failure));
     }

@@ -29,6 +29,17 @@ public abstract class JtaTransactions implements SqlRuntime {
     }
 
     @Override
+    public boolean isRollbackOnly() {
+        return registry().getTransactionStatus() == Status.STATUS_MARKED_ROLLBACK;
+    }
+
+    @Override
+    public boolean hasTimedOut() {
+        int status = registry().getTransactionStatus();
+        return status == Status.STATUS_ROLLING_BACK || status == Status.STATUS_ROLLEDBACK;
+    }
+
+    @Override
     public void afterCompletion(Consumer<Boolean> listener) {
         registry().registerInterposedSynchronization(new Synchronization() {
             @Override

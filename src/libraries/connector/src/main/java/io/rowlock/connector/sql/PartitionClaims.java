@@ -4,15 +4,20 @@ import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.commit.PartitionAckTracker;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.sql.RecordClaim.State;
+import io.rowlock.positions.EpochFloor;
 import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlFailures;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The open claims of one partition in offset order, from an assignment or a rewind until the next one. Thread-safe. */
@@ -36,7 +41,8 @@ final class PartitionClaims {
 
     private long start;
     private long expected;
-    private int failures;
+    private @Nullable Blockage blockage;
+    private EpochFloor epochs;
     private @Nullable IncomingRecord lastCommitted;
 
     PartitionClaims(
@@ -45,16 +51,22 @@ final class PartitionClaims {
             TopicPartition id,
             PartitionAckTracker tracker,
             long rewindOffset,
-            int failures) {
+            @Nullable Blockage blockage) {
         this.database = database;
         this.key = new PositionTypes(group).key(id);
         this.id = id;
         this.tracker = tracker;
         this.rewindOffset = rewindOffset;
-        this.failures = failures;
+        this.blockage = blockage;
+        this.epochs = new EpochFloor(key, 0, -1);
     }
 
-    synchronized void activate(long position) {
+    synchronized void activate(long position, int leaderEpoch) {
+        epochs = new EpochFloor(key, position, leaderEpoch);
+        // A commit can succeed although its connection is lost.
+        if (blockage != null && position > blockage.offset() && !hasChangedTopic()) {
+            blockage = null;
+        }
         start = position;
         expected = position;
         isActive = true;
@@ -70,7 +82,7 @@ final class PartitionClaims {
     }
 
     synchronized RecordClaim add(IncomingRecord record) {
-        RecordClaim claim = new RecordClaim(this, record, expected);
+        RecordClaim claim = new RecordClaim(this, record, expected, epochs.of(record.offset(), record.leaderEpoch()));
         expected = record.offset() + 1;
         open.add(claim);
         return claim;
@@ -99,7 +111,7 @@ final class PartitionClaims {
             if (claim.wasNew || claim.record.offset() >= start) {
                 lastCommitted = claim.record;
             }
-            failures = 0;
+            blockage = null;
         }
         return open.stream().takeWhile(claim -> claim.state == State.FAILED).toList();
     }
@@ -109,13 +121,36 @@ final class PartitionClaims {
         return open.isEmpty() ? NO_OFFSET : open.element().record.offset();
     }
 
-    synchronized int failures() {
-        return failures;
+    /** Null unless an attempt has failed since the last committed record. */
+    synchronized @Nullable Blockage blockage() {
+        return blockage;
     }
 
-    /** Counts a failure, and returns the number since the last committed record. */
-    synchronized int countFailure() {
-        return ++failures;
+    /** Whether the last attempt has failed because the topic is deleted or has another id. */
+    synchronized boolean hasChangedTopic() {
+        return blockage != null && SqlFailures.isChangedTopic(blockage.cause());
+    }
+
+    /** Counts a failed attempt for the oldest open claim. */
+    synchronized Blockage countFailure(Throwable cause) {
+        blockage = Blockage.after(
+                hasChangedTopic() == SqlFailures.isChangedTopic(cause) ? blockage : null, id, firstOpenOffset(), cause);
+        return blockage;
+    }
+
+    /** During an outage, the attempts for a failed record end at the load of its position. */
+    synchronized void countFailedLoad(Throwable cause) {
+        if (blockage != null && !hasChangedTopic()) {
+            blockage = Blockage.after(blockage, id, blockage.offset(), cause);
+        }
+    }
+
+    static List<PartitionClaims> stillAssigned(Collection<PartitionClaims> some) {
+        return some.stream().filter(each -> !each.tracker.isRevoked()).toList();
+    }
+
+    static Set<TopicPartition> ids(Collection<PartitionClaims> some) {
+        return some.stream().map(each -> each.id).collect(Collectors.toSet());
     }
 
     /** Returns the position to mirror, or null if no record was committed. */

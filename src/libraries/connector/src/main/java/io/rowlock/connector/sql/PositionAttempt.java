@@ -22,6 +22,8 @@ final class PositionAttempt implements ClaimAttempt {
         for (RecordClaim claim : claims) {
             claim.state = State.UNCOMMITTED;
             claim.problem = null;
+            claim.failure = null;
+            claim.wasNew = false;
             ranges.computeIfAbsent(claim.partition.key, key -> new ArrayList<>())
                     .add(claim);
         }
@@ -62,5 +64,10 @@ final class PositionAttempt implements ClaimAttempt {
     @Override
     public void failedEarly(Throwable problem) {
         claims.forEach(claim -> claim.problem = problem);
+    }
+
+    @Override
+    public void failed(Throwable failure) {
+        claims.forEach(claim -> claim.failure = failure);
     }
 }

@@ -1,22 +1,26 @@
 package io.rowlock.connector.sql;
 
+import static io.rowlock.connector.sql.PartitionClaims.ids;
+import static io.rowlock.connector.sql.PartitionClaims.stillAssigned;
+
 import io.rowlock.client.Consumer;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.RowlockClient;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.CommitHandler;
 import io.rowlock.connector.commit.ChannelCommitter;
+import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.commit.PartitionAckTracker;
+import io.rowlock.connector.commit.Redelivery;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.sql.RecordClaim.State;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
-import io.rowlock.positions.StoredPositions;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,15 +30,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The commit strategy of an exactly-once consumer. It starts each partition at its position, rewinds it after a transaction that did
  * not commit, and mirrors the positions of an application's database to the group. Confined to the client's event loop, except for
- * {@link #claim}.
+ * {@link #claim}, {@link #hiddenFailure} and the methods of {@link Redelivery}.
  */
-public final class PositionHandler implements CommitHandler {
+public final class PositionHandler implements CommitHandler, Redelivery {
 
     private static final System.Logger LOG = System.getLogger(PositionHandler.class.getName());
 
@@ -46,17 +50,20 @@ public final class PositionHandler implements CommitHandler {
     private final Executor loop;
     private final java.util.function.Consumer<Throwable> failChannel;
     private final Map<TopicPartition, PartitionClaims> partitions = new ConcurrentHashMap<>();
-    private final Map<TopicPartition, OffsetAndMetadata> mirrored = new HashMap<>();
+    private final PositionOffsets offsets;
     private @Nullable ChannelCommitter committer;
-    private boolean isMirrored;
     /** The transactions that pass failed records run one at a time. */
     private CompletableFuture<?> lastPass = CompletableFuture.completedFuture(null);
 
     public PositionHandler(
-            ExactlyOnce channel, String group, Executor loop, java.util.function.Consumer<Throwable> failChannel) {
+            ExactlyOnce channel,
+            String group,
+            RowlockClient client,
+            java.util.function.Consumer<Throwable> failChannel) {
         this.channel = channel;
         this.group = group;
-        this.loop = loop;
+        this.loop = client.eventLoop();
+        this.offsets = new PositionOffsets(channel.database, group, client.admin(), loop);
         this.failChannel = failChannel;
     }
 
@@ -65,13 +72,11 @@ public final class PositionHandler implements CommitHandler {
         committer = owner;
     }
 
-    /** Names a partition whose next record keeps failing.  */
-    public Optional<String> blockage() {
+    @Override
+    public List<Blockage> blockages() {
         return partitions.values().stream()
-                .filter(each -> each.failures() >= FAILURES_UNTIL_STALL)
-                .map(each -> each.id + " is blocked at offset " + each.rewindOffset + " after " + each.failures()
-                        + " failed attempts")
-                .findAny();
+                .flatMap(each -> Stream.ofNullable(each.blockage()))
+                .toList();
     }
 
     /** Says why a partition has waited for the database for some time. */
@@ -96,7 +101,7 @@ public final class PositionHandler implements CommitHandler {
         PartitionClaims partition = partitions.get(record.topicPartition());
         if (partition == null || partition.tracker != tracker || !partition.isActive()) {
             partition = new PartitionClaims(
-                    channel.database, group, record.topicPartition(), tracker, PartitionClaims.NO_OFFSET, 0);
+                    channel.database, group, record.topicPartition(), tracker, PartitionClaims.NO_OFFSET, null);
         }
         RecordClaim claim = partition.add(record);
         channel.claims.put(record, claim);
@@ -110,22 +115,18 @@ public final class PositionHandler implements CommitHandler {
         load(
                 consumer,
                 added.stream()
-                        .map(id -> track(id, PartitionClaims.NO_OFFSET, 0))
+                        .map(id -> track(id, PartitionClaims.NO_OFFSET, null))
                         .toList(),
                 0);
         return Uni.createFrom().voidItem();
     }
 
-    private PartitionClaims track(TopicPartition id, long rewindOffset, int failures) {
+    private PartitionClaims track(TopicPartition id, long rewindOffset, @Nullable Blockage blockage) {
         PartitionAckTracker tracker =
                 Objects.requireNonNull(committer().partitions().get(id));
-        PartitionClaims partition = new PartitionClaims(channel.database, group, id, tracker, rewindOffset, failures);
+        PartitionClaims partition = new PartitionClaims(channel.database, group, id, tracker, rewindOffset, blockage);
         partitions.put(id, partition);
         return partition;
-    }
-
-    private List<PartitionClaims> stillAssigned(Collection<PartitionClaims> some) {
-        return some.stream().filter(each -> !each.tracker.isRevoked()).toList();
     }
 
     /** Reads the positions of paused partitions, and resumes them there. */
@@ -134,11 +135,7 @@ public final class PositionHandler implements CommitHandler {
         if (ids.isEmpty()) {
             return;
         }
-        channel.database
-                .inOwnTransaction(session -> StoredPositions.read(session, new PositionTypes(group), ids))
-                .chain(stored -> consumer.committed(ids)
-                        .chain(committed -> firstOffsets(consumer, paused, stored, committed)
-                                .chain(first -> starts(consumer, paused, stored, committed, first))))
+        offsets.load(consumer, stillAssigned(paused))
                 .emitOn(loop)
                 .subscribe()
                 .with(
@@ -153,16 +150,13 @@ public final class PositionHandler implements CommitHandler {
                                         channel.name,
                                         ids,
                                         failure);
+                                paused.forEach(each -> each.countFailedLoad(failure));
                                 if (failures >= FAILURES_UNTIL_STALL) {
                                     paused.forEach(each -> each.stall = "cannot load its positions: " + failure);
                                 }
                                 loadLater(consumer, paused, failures + 1);
                             }
                         });
-    }
-
-    private static Set<TopicPartition> ids(Collection<PartitionClaims> some) {
-        return some.stream().map(each -> each.id).collect(Collectors.toSet());
     }
 
     private void loadLater(Consumer consumer, List<PartitionClaims> paused, int failures) {
@@ -176,63 +170,52 @@ public final class PositionHandler implements CommitHandler {
         var unused = Timers.SCHEDULER.schedule(retry, delay, TimeUnit.MILLISECONDS);
     }
 
-    /** Selects the start of each partition that has neither a position nor a committed offset. */
-    private static Uni<Map<TopicPartition, OffsetAndMetadata>> firstOffsets(
-            Consumer consumer,
-            List<PartitionClaims> paused,
-            StoredPositions<TopicPartition, OffsetAndMetadata> stored,
-            Map<TopicPartition, OffsetAndMetadata> committed) {
-        Set<TopicPartition> fresh = paused.stream()
-                .filter(each -> each.rewindOffset == PartitionClaims.NO_OFFSET && !each.tracker.isRevoked())
-                .map(each -> each.id)
-                .filter(id -> !committed.containsKey(id) && !stored.has(id))
-                .collect(Collectors.toSet());
-        return consumer.resetOffsets(fresh)
-                .map(offsets -> offsets.entrySet().stream()
-                        .collect(Collectors.toMap(
-                                Map.Entry::getKey, each -> new OffsetAndMetadata(each.getValue(), -1, Positions.TAG))));
-    }
-
-    /** Commits the first offsets before any record is delivered. Otherwise a restart with {@code latest} would skip records. */
-    private Uni<Map<TopicPartition, OffsetAndMetadata>> starts(
-            Consumer consumer,
-            List<PartitionClaims> paused,
-            StoredPositions<TopicPartition, OffsetAndMetadata> stored,
-            Map<TopicPartition, OffsetAndMetadata> committed,
-            Map<TopicPartition, OffsetAndMetadata> first) {
-        Map<TopicPartition, OffsetAndMetadata> all = new HashMap<>(committed);
-        all.putAll(first);
-        return stored.isMirrored()
-                ? reconcile(consumer, paused, stored, all)
-                : commit(consumer, first).replaceWith(all);
-    }
-
-    /** Stores first offsets and an operator's resets, and then commits the stored positions with the tag. */
-    private Uni<Map<TopicPartition, OffsetAndMetadata>> reconcile(
-            Consumer consumer,
-            List<PartitionClaims> paused,
-            StoredPositions<TopicPartition, OffsetAndMetadata> stored,
-            Map<TopicPartition, OffsetAndMetadata> committed) {
-        return channel.database
-                .inOwnTransaction(session -> stored.applyResets(session, committed))
-                .emitOn(loop)
-                .call(starts -> {
-                    isMirrored = true;
-                    // After a revocation, the commit could overwrite a reset that was made meanwhile.
-                    starts.keySet().retainAll(ids(stillAssigned(paused)));
-                    return commit(consumer, starts);
-                });
-    }
-
     /** Seeks to the committed offset and not to its number, so that its leader epoch reveals a truncation. */
     private static void resume(Consumer consumer, PartitionClaims partition, @Nullable OffsetAndMetadata start) {
-        partition.activate(start == null ? 0 : start.offset());
+        partition.activate(start == null ? 0 : start.offset(), start == null ? -1 : start.leaderEpoch());
         consumer.seek(
                 partition.id,
                 start == null && partition.rewindOffset != PartitionClaims.NO_OFFSET
                         ? StartOffset.at(partition.rewindOffset)
                         : StartOffset.committed());
         consumer.resume(Set.of(partition.id));
+    }
+
+    /** Returns why an acknowledged record has failed nevertheless, or null. Its method has run, and its transaction has not committed. */
+    public @Nullable Throwable hiddenFailure(IncomingRecord record) {
+        RecordClaim claim = channel.claims.get(record);
+        return claim != null && claim.state == State.UNCOMMITTED && claim.wasNew && claim.problem == null
+                ? Objects.requireNonNullElseGet(claim.failure, () -> Rollbacks.marked(null))
+                : null;
+    }
+
+    /** With a problem the method's body never ran. For example, the transaction timed out behind a zombie's lock. */
+    @Override
+    public boolean takesOver(IncomingRecord record, Throwable reason) {
+        RecordClaim claim = channel.claims.get(record);
+        if (claim == null) {
+            return false;
+        }
+        claim.failure = reason;
+        Blockage blockage = claim.partition.blockage();
+        return claim.problem != null
+                || !claim.partition.isActive()
+                || SqlFailures.isTransient(
+                        reason,
+                        blockage == null || (!channel.isBatch && blockage.offset() != record.offset())
+                                ? 0
+                                : blockage.ownFailures());
+    }
+
+    @Override
+    public Uni<Void> retry(Consumer consumer, DeliveredRecord delivery, IncomingRecord record, Throwable reason) {
+        return Uni.createFrom().voidItem().emitOn(loop).chain(() -> {
+            delivery.release();
+            RecordClaim claim = channel.claims.remove(record);
+            return claim == null || !claim.partition.isActive()
+                    ? Uni.createFrom().voidItem()
+                    : rewind(consumer, claim.partition, claim.problem, reason);
+        });
     }
 
     @Override
@@ -243,7 +226,7 @@ public final class PositionHandler implements CommitHandler {
         }
         return switch (claim.state) {
             case COMMITTED, FAILED -> passFailures(consumer, claim.partition);
-            case UNCOMMITTED -> rewind(consumer, claim.partition, claim.problem);
+            case UNCOMMITTED -> rewind(consumer, claim.partition, claim.problem, null);
             case DELIVERED ->
                 Uni.createFrom()
                         .failure(new IllegalStateException(record + " was acknowledged outside the @Transactional"
@@ -258,9 +241,8 @@ public final class PositionHandler implements CommitHandler {
         if (claim == null || !claim.partition.isActive()) {
             return Uni.createFrom().voidItem();
         }
-        // With a problem the method's body never ran. For example, the transaction timed out behind a zombie's lock.
-        if (channel.repeatsFailures || claim.problem != null) {
-            return rewind(consumer, claim.partition, claim.problem);
+        if (channel.repeatsFailures) {
+            return rewind(consumer, claim.partition, null, claim.failure);
         }
         claim.state = State.FAILED;
         return passFailures(consumer, claim.partition);
@@ -289,7 +271,7 @@ public final class PositionHandler implements CommitHandler {
                 .onItemOrFailure()
                 .transformToUni((isNew, failure) -> {
                     if (failure != null) {
-                        return rewind(consumer, partition, failure);
+                        return rewind(consumer, partition, failure, null);
                     }
                     failed.forEach(claim -> claim.state = State.COMMITTED);
                     return passNow(consumer, partition);
@@ -299,27 +281,36 @@ public final class PositionHandler implements CommitHandler {
     /**
      * Drops the fetched records of a partition, and reads them again after a backoff. Fails for a permanent {@code problem}. In batch
      * mode it rewinds all partitions with open claims, because their prefetched batches cannot be processed in part.
+     *
+     * @param problem why the position could not advance
+     * @param failure why the method has failed
      */
-    private Uni<Void> rewind(Consumer consumer, PartitionClaims partition, @Nullable Throwable problem) {
-        if (problem != null && SqlFailures.isPermanent(problem)) {
+    private Uni<Void> rewind(
+            Consumer consumer, PartitionClaims partition, @Nullable Throwable problem, @Nullable Throwable failure) {
+        if (problem != null && isPermanent(partition, problem)) {
             return Uni.createFrom().failure(problem);
         }
         if (!partition.isActive()) {
             return Uni.createFrom().voidItem();
         }
+        Throwable cause = problem != null
+                ? problem
+                : Objects.requireNonNullElseGet(
+                        failure, () -> new IllegalStateException("The transaction did not commit"));
+        Blockage blockage = partition.countFailure(cause);
         LOG.log(
                 Level.WARNING,
                 "Channel {0} reads {1} again from offset {2,number,#}: {3}",
                 channel.name,
                 partition.id,
                 partition.firstOpenOffset(),
-                problem == null ? "the transaction did not commit" : problem);
+                blockage.cause());
         List<PartitionClaims> affected = channel.isBatch
                 ? partitions.values().stream()
                         .filter(each -> each.firstOpenOffset() != PartitionClaims.NO_OFFSET)
                         .toList()
                 : List.of(partition);
-        int failures = partition.countFailure();
+        affected.stream().filter(each -> each != partition).forEach(each -> each.countFailure(cause));
         affected.forEach(PartitionClaims::deactivate);
         consumer.pause(ids(affected));
         // The pause is a task on the loop. The new trackers must follow it, or they would admit records from before the
@@ -334,10 +325,21 @@ public final class PositionHandler implements CommitHandler {
             loadLater(
                     consumer,
                     old.stream()
-                            .map(each -> track(each.id, each.firstOpenOffset(), failures))
+                            .map(each -> track(
+                                    each.id,
+                                    each.hasChangedTopic() ? PartitionClaims.NO_OFFSET : each.firstOpenOffset(),
+                                    each.blockage()))
                             .toList(),
-                    failures);
+                    blockage.attempts());
         });
+    }
+
+    /** After a change of the topic, the next load drops the old topic's records, and it or the relay can move the position. */
+    private static boolean isPermanent(PartitionClaims partition, Throwable problem) {
+        Blockage blockage = partition.blockage();
+        return SqlFailures.isChangedTopic(problem)
+                ? partition.hasChangedTopic() && blockage != null && blockage.isLasting()
+                : SqlFailures.isPermanent(problem);
     }
 
     @Override
@@ -346,20 +348,11 @@ public final class PositionHandler implements CommitHandler {
     }
 
     private Uni<Void> mirror(Consumer consumer, Set<TopicPartition> ids) {
-        Map<TopicPartition, OffsetAndMetadata> due = new HashMap<>();
-        partitions.forEach((id, partition) -> {
-            OffsetAndMetadata position = partition.position();
-            if (isMirrored && position != null && ids.contains(id) && !position.equals(mirrored.get(id))) {
-                due.put(id, position);
-            }
-        });
-        return commit(consumer, due);
-    }
-
-    private Uni<Void> commit(Consumer consumer, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return offsets.isEmpty()
-                ? Uni.createFrom().voidItem()
-                : consumer.commit(offsets).invoke(() -> mirrored.putAll(offsets));
+        return offsets.mirror(
+                consumer,
+                partitions.values().stream()
+                        .filter(each -> ids.contains(each.id))
+                        .toList());
     }
 
     @Override

@@ -17,7 +17,13 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Runs an {@code @Incoming} method that returns a {@code Uni} in one reactive transaction with its position and its result. Thread-safe. */
+/**
+ * Runs an {@code @Incoming} method that returns a {@code Uni} in one reactive transaction with its position and its
+ * result. Thread-safe.
+ *
+ * <p>Hibernate Reactive has no callback for every end of a transaction. This class therefore starts the transaction
+ * itself, and the application's own transaction joins it.
+ */
 public final class ReactiveMethods {
 
     private final Map<String, Function<Message<?>, Uni<Void>>> outboxes = new ConcurrentHashMap<>();
@@ -98,7 +104,13 @@ public final class ReactiveMethods {
         return database.inTransaction(transaction -> Uni.createFrom()
                         .completionStage(() -> claims.advance(transaction))
                         .invoke(wasCalled::set)
-                        .call(isNew -> isNew ? work.get() : Uni.createFrom().voidItem())
+                        .call(isNew -> isNew
+                                ? work.get()
+                                        .call(() -> Uni.createFrom()
+                                                .completionStage(Rollbacks.requireNotAborted(transaction)))
+                                        .onFailure()
+                                        .invoke(claims::failed)
+                                : Uni.createFrom().voidItem())
                         .replaceWith(transaction))
                 .invoke(ended -> {
                     if (!ended.isRollbackOnly()) {

@@ -31,6 +31,8 @@ public final class RecordClaim {
     /** The position that the consumer expects before this record. */
     final long expected;
 
+    private final int leaderEpoch;
+
     volatile State state = State.DELIVERED;
     /** Whether the last transaction found the record unprocessed. */
     volatile boolean wasNew;
@@ -38,8 +40,11 @@ public final class RecordClaim {
     volatile @Nullable OutgoingRecord copy;
     /** Why the position could not be advanced. */
     volatile @Nullable Throwable problem;
+    /** Why the method has failed. */
+    volatile @Nullable Throwable failure;
 
-    RecordClaim(PartitionClaims partition, IncomingRecord record, long expected) {
+    RecordClaim(PartitionClaims partition, IncomingRecord record, long expected, int leaderEpoch) {
+        this.leaderEpoch = leaderEpoch;
         this.partition = partition;
         this.record = record;
         this.expected = expected;
@@ -69,6 +74,6 @@ public final class RecordClaim {
     }
 
     private RecordId id() {
-        return new RecordId(record.topicId(), record.offset(), record.leaderEpoch());
+        return new RecordId(record.topicId(), record.offset(), leaderEpoch);
     }
 }

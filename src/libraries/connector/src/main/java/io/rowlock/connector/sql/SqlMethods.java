@@ -6,6 +6,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a {@code @Transactional} {@code @Incoming} method inside its transaction: advances the position before the body, and writes the
  * result to the outbox after it. Thread-safe.
+ *
+ * <p>The interceptor of {@code @Retry} runs inside that of {@code @Transactional}, so each attempt gets a new
+ * transaction.
  */
 public final class SqlMethods {
 
@@ -96,26 +100,28 @@ public final class SqlMethods {
         if (claims != null && !advance(runtime, claims)) {
             return null;
         }
-        Object result;
         try {
-            result = body.call();
-            if (claims != null && claims.countsAttempts()) {
-                // After an SQL error that the body has caught, PostgreSQL rolls back, but JTA reports a commit.
-                ((JdbcDatabase) claims.database()).inCurrentTransaction(session -> session.test("SELECT true"));
+            Object result = claims == null ? body.call() : Rollbacks.callOuter(runtime, body);
+            if (result != null && !writers.isEmpty()) {
+                Message<?> outgoing = outgoing(message == null ? Message.of(result) : message, result);
+                writers.forEach(writer -> writer.accept(outgoing));
+                return null;
             }
+            if (claims != null) {
+                ((JdbcDatabase) claims.database()).inCurrentTransaction(Rollbacks::requireNotAborted);
+            }
+            return result;
         } catch (Exception e) {
             if (claims != null) {
+                if (runtime.hasTimedOut()) {
+                    e.addSuppressed(new SQLTimeoutException("The transaction has timed out"));
+                }
+                claims.failed(e);
                 // JTA commits after a checked exception, which would skip the record.
                 runtime.setRollbackOnly();
             }
             throw e;
         }
-        if (result == null || writers.isEmpty()) {
-            return result;
-        }
-        Message<?> outgoing = outgoing(message == null ? Message.of(result) : message, result);
-        writers.forEach(writer -> writer.accept(outgoing));
-        return null;
     }
 
     /** The runtime acknowledges the incoming message, so the outgoing one gets only its metadata. */

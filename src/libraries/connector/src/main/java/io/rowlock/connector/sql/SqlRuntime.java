@@ -24,6 +24,11 @@ public interface SqlRuntime {
     /** Makes the current transaction roll back. Does nothing without an active one. */
     void setRollbackOnly();
 
+    boolean isRollbackOnly();
+
+    /** Whether the transaction manager has rolled the current transaction back by itself. */
+    boolean hasTimedOut();
+
     /** Passes true to {@code listener} if the current transaction commits, and false otherwise. */
     void afterCompletion(Consumer<Boolean> listener);
 

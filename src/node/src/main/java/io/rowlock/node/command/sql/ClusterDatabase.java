@@ -5,6 +5,7 @@ import io.rowlock.node.command.sql.driver.DefaultZoneDriver;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.postgres.EmbeddedLogin;
 import io.rowlock.postgres.EmbeddedPostgresException;
+import io.rowlock.sql.JdbcHosts;
 import io.rowlock.sql.PasswordFile;
 import io.rowlock.store.database.DatabaseUrl;
 import io.rowlock.store.database.PasswordFilePlugin;
@@ -60,7 +61,7 @@ final class ClusterDatabase {
 
     Connection connect() {
         try {
-            Connection connection = DefaultZoneDriver.connect(url, properties);
+            Connection connection = JdbcHosts.connect(url, each -> DefaultZoneDriver.connect(each, properties));
             try (Statement statement = connection.createStatement()) {
                 statement.execute("SET search_path = " + SEARCH_PATH);
             }

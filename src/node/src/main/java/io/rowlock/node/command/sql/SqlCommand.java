@@ -32,7 +32,7 @@ import picocli.CommandLine.Unmatched;
         customSynopsis = "rowlock sql [OPTION]... [--SETTING=VALUE]... [SQL]",
         description = {
             "Run SQL in the cluster's database, with the node's settings and login.",
-            "Without SQL or a file, it reads standard input. See docs/reference/sql-command.md.",
+            "Without SQL or a file, it reads standard input. See docs/reference/command-line.md#run-sql.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",

@@ -2,6 +2,7 @@ package io.rowlock.cli.apply;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
+import io.rowlock.cli.cluster.FactorMoves;
 import io.rowlock.cli.declaration.DeclarationFiles;
 import io.rowlock.cli.declaration.Declarations;
 import io.rowlock.cli.session.ClientCommand;
@@ -72,7 +73,7 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
 
     @Option(
             names = "--allow-data-loss",
-            description = "Allow shorter retention, another cleanup policy and more partitions.")
+            description = "Allow shorter retention, another cleanup policy, more partitions and fewer replicas.")
     boolean allowsDataLoss;
 
     @Mixin
@@ -194,6 +195,7 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
         try {
             topics.execute();
             schemas.execute();
+            topics.resized().forEach(change -> FactorMoves.complete(change, terminal));
         } catch (CommandException e) {
             throw new CommandException(
                     e.reason(),

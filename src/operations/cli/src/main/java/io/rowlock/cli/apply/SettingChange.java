@@ -6,6 +6,7 @@ import io.rowlock.cli.declaration.Vocabulary;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -31,6 +32,9 @@ record SettingChange(
         @Nullable String after) {
 
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d{1,30}(\\.\\d{1,30})?([eE][-+]?\\d{1,2})?");
+
+    /** The cluster describes that setting only if a topic sets it. */
+    private static final long CONSUMERS_MAX_MS_DEFAULT = Duration.ofDays(30).toMillis();
 
     static final String PROTECTION = "deletion.protection";
 
@@ -102,7 +106,11 @@ record SettingChange(
         if (text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false")) {
             return Boolean.valueOf(text);
         }
-        return Stream.of(text.split(",", -1))
+        return items(text);
+    }
+
+    private static Set<String> items(@Nullable String list) {
+        return Stream.of(Objects.requireNonNullElse(list, "").split(",", -1))
                 .map(String::strip)
                 .filter(item -> !item.isEmpty())
                 .collect(Collectors.toSet());
@@ -118,6 +126,9 @@ record SettingChange(
         }
         return switch (name) {
             case "cleanup.policy" -> true;
+            case "retention.consumers" -> !items(after).containsAll(items(before));
+            case "retention.consumers.max.ms" ->
+                limit(after, CONSUMERS_MAX_MS_DEFAULT) < limit(before, CONSUMERS_MAX_MS_DEFAULT);
             case "remote.storage.enable", PROTECTION -> isSame(name, before, "true");
             case "unclean.leader.election.enable" -> !isSame(name, after, "false");
             default -> false;

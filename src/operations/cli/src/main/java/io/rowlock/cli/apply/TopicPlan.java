@@ -3,6 +3,7 @@ package io.rowlock.cli.apply;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Configs;
+import io.rowlock.admin.FactorChange;
 import io.rowlock.admin.TopicDefinitions;
 import io.rowlock.admin.Topics;
 import io.rowlock.cli.declaration.Declarations;
@@ -33,6 +34,7 @@ final class TopicPlan {
     private final List<Topic> created = new ArrayList<>();
     private final Map<Topic, List<SettingChange>> altered = new LinkedHashMap<>();
     private final List<Topic> grown = new ArrayList<>();
+    private final List<FactorChange> resized = new ArrayList<>();
     private final List<Tombstone> deleted = new ArrayList<>();
 
     TopicPlan(AdminSession session, Declarations declared, Consumer<String> notes) {
@@ -101,6 +103,11 @@ final class TopicPlan {
         deleted.forEach(requests::delete);
     }
 
+    /** The changes of replication factors. They take long, so they follow all other changes. */
+    List<FactorChange> resized() {
+        return resized;
+    }
+
     private void send(TopicRequests requests) {
         requests.create(created);
         requests.alter(altered);
@@ -147,10 +154,24 @@ final class TopicPlan {
         new TreeMap<>(TopicDefinitions.replicationFactors(session, differing)).forEach((name, current) -> {
             Topic topic = Objects.requireNonNull(topics.get(name));
             if (topic.replicas() != current) {
-                obstacles.add(update(topic, "replicas: " + current + " -> " + topic.replicas())
-                        + ". Change the replication factor with kafka-reassign-partitions, or correct the file.");
+                planFactor(topic, update(topic, "replicas: " + current + " -> " + topic.replicas()));
             }
         });
+    }
+
+    private void planFactor(Topic topic, String description) {
+        FactorChange change = new FactorChange(session, topic.name(), topic.replicas());
+        try {
+            if (change.preview(TopicRequests.settings(topic)).lowers()) {
+                dangers.add(description + ". This deletes copies of its records.");
+            }
+            resized.add(change);
+        } catch (CommandException e) {
+            if (e.reason() != CommandException.Reason.FAILED && e.reason() != CommandException.Reason.DENIED) {
+                throw e;
+            }
+            obstacles.add(description + ". " + e.getMessage());
+        }
     }
 
     /** Synonyms triple the size of a response, so only the topics that differ are read with them. */

@@ -54,9 +54,13 @@ record TopicRequests(AdminSession session, boolean validateOnly) {
     }
 
     private static NewTopic newTopic(Topic topic) {
+        return new NewTopic(topic.name(), topic.partitions(), topic.replicas(), settings(topic));
+    }
+
+    static Map<String, String> settings(Topic topic) {
         Map<String, String> settings = new HashMap<>();
         topic.config().forEach((name, setting) -> settings.put(name, setting.value()));
-        return new NewTopic(topic.name(), topic.partitions(), topic.replicas(), settings);
+        return settings;
     }
 
     void alter(Map<Topic, List<SettingChange>> changes) {

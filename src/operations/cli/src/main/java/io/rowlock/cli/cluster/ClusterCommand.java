@@ -4,14 +4,17 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.BalancerStatus;
+import io.rowlock.admin.ClusterState;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Configs;
 import io.rowlock.admin.DamagedRecords;
 import io.rowlock.admin.Node;
+import io.rowlock.admin.Reassignments;
 import io.rowlock.admin.SecretRotation;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.Units;
 import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.settings.ConfigOptions;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Row;
@@ -36,7 +39,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rowlock cluster}. */
 @RegisterForReflection
-@Command(name = "cluster", description = "Describe the nodes, and move replicas between them.")
+@Command(name = "cluster", description = "Describe and configure the nodes, and move replicas between them.")
 public final class ClusterCommand extends ClientCommand {
 
     private static final int EXAMPLES_MAX = 5;
@@ -85,6 +88,26 @@ public final class ClusterCommand extends ClientCommand {
                                         .filter(each -> Objects.equals(each.leader(), node.id()))
                                         .count()))
                 .toList();
+    }
+
+    @Command(description = "Show or change the broker settings that apply without a restart.")
+    int config(@Mixin ConfigTarget target, @Mixin ConfigOptions config) {
+        return run(session -> config.run(target.in(session), terminal, output()));
+    }
+
+    @Command(description = "Show the feature levels, or raise some.")
+    int features(@Mixin FeatureOptions features) {
+        return run(session -> features.run(session, terminal, output()));
+    }
+
+    @Command(name = "elect-preferred", description = "Let each partition's first replica lead, if it is in the ISR.")
+    int electPreferred() {
+        return run(session -> {
+            int elected = new Reassignments(session).electPreferredLeaders();
+            output().done(
+                            new Row().with("elected", elected),
+                            "Elected the preferred leaders of " + Output.count(elected, "partition") + ".");
+        });
     }
 
     @Command(description = "Even out replicas and leaders over all nodes that are not cordoned.")

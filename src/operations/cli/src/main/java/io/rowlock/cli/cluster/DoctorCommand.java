@@ -2,6 +2,7 @@ package io.rowlock.cli.cluster;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.AdvertisedAddresses;
 import io.rowlock.admin.ClusterProblems;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.session.ClientCommand;
@@ -10,8 +11,10 @@ import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.protocol.message.DescribeProblemsResponse.DescribedProblem;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -33,6 +36,9 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
             description = "Stop listing these losses, or all of them with 'all'.")
     List<String> acknowledged = new ArrayList<>();
 
+    @Option(names = "--skip-addresses", description = "Do not connect to the nodes' advertised addresses.")
+    boolean skipsAddresses;
+
     public DoctorCommand(Terminal terminal) {
         super(terminal);
     }
@@ -43,14 +49,18 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
     }
 
     private void list(AdminSession session) {
-        List<DescribedProblem> all = ClusterProblems.describe(session, true);
+        List<DescribedProblem> all = new ArrayList<>(ClusterProblems.describe(session, true));
+        if (!skipsAddresses) {
+            all.addAll(0, AdvertisedAddresses.check(session, all));
+        }
         List<DescribedProblem> problems =
                 all.stream().filter(each -> !each.severity().equals("risk")).toList();
         List<DescribedProblem> risks = all.subList(problems.size(), all.size());
+        List<ProblemGroup> groups = ProblemGroup.of(problems);
         if (output().isJson()) {
             output().details(new Row().with("problems", rows(problems)).with("risks", rows(risks)));
         } else {
-            problems.forEach(this::print);
+            groups.forEach(this::print);
             if (problems.isEmpty()) {
                 printLine("No problems.");
             }
@@ -60,7 +70,7 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
             risks.forEach(risk -> printLine("  " + risk.message()));
         }
         if (!problems.isEmpty()) {
-            throw CommandException.failed("The cluster has " + Output.count(problems.size(), "problem") + ".");
+            throw CommandException.failed("The cluster has " + Output.count(groups.size(), "problem") + ".");
         }
     }
 
@@ -86,13 +96,28 @@ public final class DoctorCommand extends ClientCommand implements Callable<Integ
         }
     }
 
-    private void print(DescribedProblem problem) {
-        printLine(problem.severity().toUpperCase(Locale.ROOT) + " " + problem.kind()
+    private void print(ProblemGroup group) {
+        print("", group.cause());
+        printLine("  " + group.cause().remedy());
+        if (!group.consequences().isEmpty()) {
+            printLine("  These probably have the same cause:");
+        }
+        Set<String> shown = new HashSet<>(Set.of(group.cause().remedy()));
+        for (DescribedProblem each : group.consequences()) {
+            print("    ", each);
+            // The grouping is a guess, so it must not hide what to do about an outage.
+            if (each.severity().equals("critical") && shown.add(each.remedy())) {
+                printLine("      " + each.remedy());
+            }
+        }
+        printLine("");
+    }
+
+    private void print(String indent, DescribedProblem problem) {
+        printLine(indent + problem.severity().toUpperCase(Locale.ROOT) + " " + problem.kind()
                 + (problem.node() < 0 ? "" : " on node " + problem.node())
                 + (problem.lossId().isEmpty() ? "" : ", id " + problem.lossId()));
-        printLine("  " + problem.message());
-        printLine("  " + problem.remedy());
-        printLine("");
+        printLine(indent + "  " + problem.message());
     }
 
     private void printLine(String text) {

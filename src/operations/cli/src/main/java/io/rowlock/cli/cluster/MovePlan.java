@@ -1,9 +1,9 @@
 package io.rowlock.cli.cluster;
 
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.ClusterState;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.LogSizes;
-import io.rowlock.admin.Node;
 import io.rowlock.admin.Topics;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.client.TopicPartition;
@@ -19,10 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The moves that lead from the cluster's state to the goal. A running reassignment counts as complete, so a new run continues it.
@@ -62,7 +60,7 @@ record MovePlan(
         checkNodes(state, drained, holders);
         try {
             PlanRequest request =
-                    new PlanRequest(racks(state), targets(state, leaving), leaving, drained.isEmpty(), allowFewerRacks);
+                    new PlanRequest(state.racks(), state.targets(leaving), leaving, drained.isEmpty(), allowFewerRacks);
             return new MovePlan(state, assignments, Planner.plan(assignments, request), stranded, sizes);
         } catch (ImpossiblePlanException e) {
             throw new CommandException(CommandException.Reason.FAILED, String.valueOf(e.getMessage()), e);
@@ -95,19 +93,6 @@ record MovePlan(
         }
     }
 
-    static Map<Integer, String> racks(ClusterState state) {
-        return state.nodes().values().stream()
-                .collect(Collectors.toMap(Node::id, node -> Objects.requireNonNullElse(node.rack(), "")));
-    }
-
-    private static Set<Integer> targets(ClusterState state, Set<Integer> leaving) {
-        return state.nodes().keySet().stream()
-                .filter(id -> state.isUp(id)
-                        && !leaving.contains(id)
-                        && !state.cordoned().contains(id))
-                .collect(Collectors.toSet());
-    }
-
     /** Returns the running reassignments that can complete, and the planned moves. A planned move replaces a running one. */
     Collection<Move<TopicPartition>> remaining(ClusterState now, Collection<Move<TopicPartition>> planned) {
         Map<TopicPartition, Move<TopicPartition>> all = new LinkedHashMap<>(now.ongoing());
@@ -125,12 +110,12 @@ record MovePlan(
                 .with(
                         "replicasToCopy",
                         all.stream().mapToInt(move -> move.added().size()).sum())
-                .with("bytesToCopy", all.stream().mapToLong(this::bytesLeft).sum());
+                .with("bytesToCopy", all.stream().mapToLong(sizes::bytesLeft).sum());
         if (withMoves) {
             row.with(
                     "moves",
                     all.stream()
-                            .map(move -> describe(move).with("bytes", bytesLeft(move)))
+                            .map(move -> describe(move).with("bytes", sizes.bytesLeft(move)))
                             .toList());
         }
         return row.with("nodes", describeNodes(all));
@@ -161,17 +146,5 @@ record MovePlan(
                         .with("leadersBefore", before.preferred(id))
                         .with("leadersAfter", after.preferred(id)))
                 .toList();
-    }
-
-    /** Returns the bytes that the move's new replicas still lack. */
-    long bytesLeft(Move<TopicPartition> move) {
-        Map<Integer, Long> known = sizes.of(move.partition());
-        long size = move.from().stream()
-                .mapToLong(node -> known.getOrDefault(node, 0L))
-                .max()
-                .orElse(0);
-        return move.added().stream()
-                .mapToLong(node -> Math.max(0, size - known.getOrDefault(node, 0L)))
-                .sum();
     }
 }

@@ -1,9 +1,8 @@
 package io.rowlock.cli.cluster;
 
 import io.rowlock.admin.AdminSession;
-import io.rowlock.admin.CommandException;
-import io.rowlock.admin.Units;
-import io.rowlock.cli.terminal.Output;
+import io.rowlock.admin.ClusterState;
+import io.rowlock.admin.Reassignments;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.planner.Move;
@@ -15,29 +14,25 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Carries out plans until one is empty. All state is in the cluster, so the process may end at any time. */
 final class ReplicaMover {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(2);
 
     private final AdminSession session;
-    private final Terminal terminal;
+    private final MoveNotes notes;
     private final Reassignments reassignments;
     private final long throttle;
     private final int movesMax;
 
     private long nextReportNanos = System.nanoTime();
-    private String lastNote = "";
 
     /** @param throttle in bytes per second, or {@link Long#MAX_VALUE} */
     ReplicaMover(AdminSession session, Terminal terminal, long throttle, int movesMax) {
         this.session = session;
-        this.terminal = terminal;
+        this.notes = new MoveNotes(terminal);
         this.reassignments = new Reassignments(session);
         this.throttle = throttle;
         this.movesMax = movesMax;
@@ -52,7 +47,7 @@ final class ReplicaMover {
         MovePlan plan = first;
         do {
             carryOut(plan);
-            plan = patiently(planner);
+            plan = notes.patiently(planner);
         } while (!plan.remaining(plan.state(), plan.moves()).isEmpty());
         reassignments.electPreferredLeaders();
         return plan;
@@ -60,7 +55,7 @@ final class ReplicaMover {
 
     private void carryOut(MovePlan plan) {
         Set<Move<TopicPartition>> waiting = new LinkedHashSet<>(plan.moves());
-        while (patiently(() -> advance(plan, waiting))) {
+        while (notes.patiently(() -> advance(plan, waiting))) {
             AdminSession.pause(POLL_INTERVAL);
         }
     }
@@ -124,35 +119,8 @@ final class ReplicaMover {
             plan.sizes().update(state.live(), state.ongoing().keySet());
         }
         Collection<Move<TopicPartition>> left = plan.remaining(state, waiting);
-        Set<Integer> down = left.stream()
-                .flatMap(move -> move.from().stream().anyMatch(state::isUp) ? move.to().stream() : move.from().stream())
-                .filter(id -> !state.isUp(id))
-                .collect(Collectors.toCollection(TreeSet::new));
-        note(Output.count(left.size(), "partition") + " and "
-                + Units.size(left.stream().mapToLong(plan::bytesLeft).sum()) + " left."
-                + (down.isEmpty() ? "" : " Waiting for the nodes " + down + ", which are down."));
-        nextReportNanos = System.nanoTime() + REPORT_INTERVAL.toNanos();
-    }
-
-    /** Waits without a limit while the cluster is unavailable, because the moves continue when it is back. */
-    private <T> T patiently(Supplier<T> step) {
-        while (true) {
-            try {
-                return step.get();
-            } catch (CommandException e) {
-                if (e.reason() != CommandException.Reason.UNAVAILABLE) {
-                    throw e;
-                }
-                note("Waiting: " + e.getMessage());
-                AdminSession.pause(REPORT_INTERVAL);
-            }
-        }
-    }
-
-    private void note(String line) {
-        if (!line.equals(lastNote)) {
-            terminal.note(line);
-            lastNote = line;
-        }
+        Set<Integer> down = state.awaitedBy(left);
+        notes.left(left.size(), left.stream().mapToLong(plan.sizes()::bytesLeft).sum(), down);
+        nextReportNanos = System.nanoTime() + MoveNotes.INTERVAL.toNanos();
     }
 }

@@ -2,8 +2,10 @@ package io.rowlock.cli.cluster;
 
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.BalancerStatus;
+import io.rowlock.admin.ClusterState;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.LogSizes;
+import io.rowlock.admin.Reassignments;
 import io.rowlock.admin.Topics;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Terminal;
@@ -91,7 +93,7 @@ final class Scaling {
                 })
                 .toList();
         try {
-            Planner.plan(assignments, new PlanRequest(MovePlan.racks(state), targets, leaving, false, allowFewerRacks));
+            Planner.plan(assignments, new PlanRequest(state.racks(), targets, leaving, false, allowFewerRacks));
         } catch (ImpossiblePlanException e) {
             List<Integer> down = state.nodes().keySet().stream()
                     .filter(id -> id < count && !state.isUp(id))

@@ -2,11 +2,13 @@ package io.rowlock.cli.group;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.Configs;
 import io.rowlock.admin.GroupAdmin;
 import io.rowlock.admin.GroupDescription;
 import io.rowlock.admin.OffsetReset;
 import io.rowlock.admin.Offsets;
 import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.settings.ConfigOptions;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
 import io.rowlock.cli.terminal.Row;
@@ -22,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rowlock group}. */
 @RegisterForReflection
-@Command(name = "group", description = "List, describe and delete groups, and reset their offsets.")
+@Command(name = "group", description = "List, describe, configure and delete groups, and reset their offsets.")
 public final class GroupCommand extends ClientCommand {
 
     public GroupCommand(Terminal terminal) {
@@ -97,6 +99,11 @@ public final class GroupCommand extends ClientCommand {
                 .with("clientId", member.clientId())
                 .with("host", member.host())
                 .with("partitions", member.partitions().size());
+    }
+
+    @Command(description = "Show or change a group's settings. The group need not exist yet.")
+    int config(@Parameters(paramLabel = "GROUP", description = "The group.") String id, @Mixin ConfigOptions config) {
+        return run(session -> config.run(Configs.ofGroup(session, id), terminal, output()));
     }
 
     @Command(description = "Delete a group without members, and its offsets.")

@@ -89,6 +89,10 @@ final class RecordJson {
     }
 
     private JsonObject readObject(byte[] line) {
+        if (new String(line, UTF_8).stripLeading().startsWith("[")) {
+            throw new IllegalArgumentException(
+                    "it begins a JSON array, but each line must be one object. Convert the file with jq -c '.[]'");
+        }
         // The brackets make the parser reject text after the object.
         try (JsonReader reader =
                 provider.createReader(new StringReader("[" + UTF_8.newDecoder().decode(ByteBuffer.wrap(line)) + "]"))) {
@@ -96,9 +100,11 @@ final class RecordJson {
             if (values.size() == 1 && values.get(0) instanceof JsonObject object) {
                 return object;
             }
-        } catch (CharacterCodingException | RuntimeException e) {
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("it is not UTF-8", e);
+        } catch (RuntimeException e) {
             // The parser reports its limits, such as the depth, with a plain RuntimeException.
-            throw new IllegalArgumentException("it is not JSON in UTF-8", e);
+            throw new IllegalArgumentException("it is not JSON. Each line must be one complete object", e);
         }
         throw new IllegalArgumentException("it is not one JSON object");
     }

@@ -8,17 +8,15 @@ import io.rowlock.admin.Offsets;
 import io.rowlock.admin.RecordDeletion;
 import io.rowlock.admin.TopicChanges;
 import io.rowlock.admin.Topics;
-import io.rowlock.admin.Units;
+import io.rowlock.cli.records.KeyDeletion;
 import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.settings.SettingOptions;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.protocol.ErrorCode;
-import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +70,7 @@ public final class TopicCommand extends ClientCommand {
                 .with("underReplicated", summary.underReplicated());
     }
 
-    @Command(description = "Show a topic's partitions, offsets and settings.")
+    @Command(description = "Show a topic's partitions, offsets, settings and consumers.")
     int describe(
             @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
             @Option(names = "--all-configs", description = "Also show the settings that the topic inherits.")
@@ -85,7 +83,8 @@ public final class TopicCommand extends ClientCommand {
                     .toList();
             output().details(summary(topic, partitions)
                     .with("partitions", rows)
-                    .with("configs", configs(session, topic, all)));
+                    .with("configs", configs(session, topic, all))
+                    .with("consumers", ConsumerRows.of(session, topic, terminal)));
         });
     }
 
@@ -150,7 +149,7 @@ public final class TopicCommand extends ClientCommand {
                     @Nullable
                     Map<String, String> configs,
             @Option(names = "--if-not-exists", description = "Succeed if the topic exists.") boolean mayExist) {
-        Map<String, String> settings = inBaseUnits(configs);
+        Map<String, String> settings = SettingOptions.inBaseUnits(Objects.requireNonNullElse(configs, Map.of()));
         return run(session -> {
             for (String topic : new LinkedHashSet<>(topics)) {
                 boolean created = true;
@@ -169,61 +168,17 @@ public final class TopicCommand extends ClientCommand {
         });
     }
 
-    private static Map<String, String> inBaseUnits(@Nullable Map<String, String> configs) {
-        Map<String, String> settings = new LinkedHashMap<>(Objects.requireNonNullElse(configs, Map.of()));
-        settings.replaceAll(Units::settingValue);
-        return settings;
-    }
-
-    @Command(description = "Change a topic's settings, or add partitions.")
+    @Command(description = "Change a topic's settings or its replication factor, or add partitions.")
     int alter(
             @Parameters(paramLabel = "TOPIC", description = "The topic.") String topic,
-            @Option(
-                            names = {"-c", "--config"},
-                            paramLabel = "NAME=VALUE",
-                            description = "Set a setting, such as retention.ms=7d; repeatable.")
-                    @Nullable
-                    Map<String, String> configs,
-            @Option(
-                            names = "--delete-config",
-                            paramLabel = "NAME",
-                            description = "Restore a setting's default; repeatable.")
-                    @Nullable
-                    List<String> deleted,
-            @Option(
-                            names = {"-p", "--partitions"},
-                            paramLabel = "COUNT",
-                            description = "The new number of partitions.")
-                    @Nullable
-                    Integer partitions,
+            @Mixin AlterOptions alter,
             @Mixin Confirmation confirmation) {
-        List<IncrementalAlterConfigsRequest.AlterableConfig> changes = new ArrayList<>();
-        inBaseUnits(configs).forEach((name, value) -> changes.add(Configs.Operation.SET.of(name, value)));
-        if (deleted != null) {
-            deleted.forEach(name -> changes.add(Configs.Operation.DELETE.of(name, null)));
-        }
-        return run(session -> {
-            if (changes.isEmpty() && partitions == null) {
-                throw CommandException.usage(
-                        "There is nothing to change: pass --config, --delete-config or --partitions.");
-            }
-            if (partitions != null) {
-                TopicChanges.addPartitions(session, topic, partitions, true);
-                confirmation.require(
-                        terminal,
-                        "More partitions change where keys go, and cannot be removed. Grow " + topic + " to "
-                                + partitions + "?");
-            }
-            if (!changes.isEmpty()) {
-                Configs settings = Configs.ofTopic(session, topic);
-                settings.preview(changes).warning().ifPresent(warning -> confirmation.warn(terminal, warning));
-                settings.alter(changes);
-            }
-            if (partitions != null) {
-                TopicChanges.addPartitions(session, topic, partitions, false);
-            }
-            output().done(new Row().with("topic", topic), "Altered the topic " + topic + ".");
-        });
+        return runInterruptibly(session -> alter.run(session, topic, terminal, output(), confirmation));
+    }
+
+    @Command(name = "delete-key", description = "Write a tombstone to each partition that has a value for a key.")
+    int deleteKey(@Mixin KeyDeletion deletion, @Mixin Confirmation confirmation) {
+        return runInterruptibly(session -> deletion.run(session, terminal, output(), confirmation));
     }
 
     @Command(aliases = "trim-prefix", description = "Delete a topic's oldest records.")
@@ -239,6 +194,9 @@ public final class TopicCommand extends ClientCommand {
                             .with("oldStartOffset", change.oldStart())
                             .with("newStartOffset", change.newStart()))
                     .toList();
+            if (!changes.isEmpty()) {
+                ConsumerRows.warnOfTrim(session, topic, changes, terminal);
+            }
             if (!trim.dryRun && !changes.isEmpty()) {
                 confirmation.require(
                         terminal, rows, "Delete the records of " + topic + " before the new start offsets?");
@@ -255,9 +213,15 @@ public final class TopicCommand extends ClientCommand {
     @Command(description = "Delete topics and their records.")
     int delete(
             @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "A topic.") List<String> topics,
+            @Option(names = "--dry-run", description = "Say what would be lost, and change nothing.") boolean dryRun,
             @Mixin Confirmation confirmation) {
         return run(session -> {
-            Set<String> names = Topics.named(session, topics).keySet();
+            Map<String, List<Topics.Partition>> found = Topics.named(session, topics);
+            found.forEach((name, partitions) -> ConsumerRows.warnOfDeletion(session, name, partitions, terminal));
+            if (dryRun) {
+                return;
+            }
+            Set<String> names = found.keySet();
             confirmation.require(terminal, "Delete " + String.join(", ", names) + " with all records?");
             for (String name : names) {
                 TopicChanges.delete(session, name);

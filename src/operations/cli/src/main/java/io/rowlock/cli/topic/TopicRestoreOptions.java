@@ -66,6 +66,11 @@ final class TopicRestoreOptions {
         RestoreTopicResponse plan = TopicRestores.send(session, request.setValidateOnly(true));
         terminal.note("The backup of " + topic + " is from " + Instant.ofEpochMilli(plan.savedAtMs()) + ".");
         plan.warnings().forEach(terminal::note);
+        if (replace) {
+            Topics.existing(session, List.of(name))
+                    .forEach((present, partitions) ->
+                            ConsumerRows.warnOfDeletion(session, present, partitions, terminal));
+        }
         if (dryRun) {
             output.table(rows(plan), "");
             return;

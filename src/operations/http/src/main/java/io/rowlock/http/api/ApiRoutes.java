@@ -9,6 +9,7 @@ import io.rowlock.http.api.resources.AclRoutes;
 import io.rowlock.http.api.resources.ClientRoutes;
 import io.rowlock.http.api.resources.ClusterRoutes;
 import io.rowlock.http.api.resources.ConfigRoutes;
+import io.rowlock.http.api.resources.ConsumerRoutes;
 import io.rowlock.http.api.resources.DeletedTopicRoutes;
 import io.rowlock.http.api.resources.GroupRoutes;
 import io.rowlock.http.api.resources.LinkRoutes;
@@ -47,6 +48,7 @@ public final class ApiRoutes {
         Routes routes = new Routes(Router.router(vertx));
         ClusterRoutes.register(routes, stats);
         TopicRoutes.register(routes);
+        ConsumerRoutes.register(routes);
         DeletedTopicRoutes.register(routes);
         TrafficRoutes.register(routes, stats);
         ConfigRoutes.register(routes);

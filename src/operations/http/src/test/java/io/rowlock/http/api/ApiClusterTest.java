@@ -21,6 +21,28 @@ import org.junit.jupiter.api.io.TempDir;
 class ApiClusterTest {
 
     @Test
+    void repeatedRequestsFollowAChangeOfTheReplicationFactor(@TempDir Path data) throws IOException {
+        try (HttpFixture fixture = new HttpFixture(data, 3)) {
+            ApiClient api = ApiClient.serve(fixture, 1, Map.of());
+            String topic = "/topics/"
+                    + fixture.cluster().create(2, List.of(3), Map.of()).name();
+            String route = topic + "/replication-factor";
+            api.produce(topic, "{'value':'kept'}");
+            assertThat(api.problem(400, "PUT", route, "{'count':4}")).endsWith("INVALID_REPLICATION_FACTOR");
+
+            Wait.until(
+                    "no partition is left",
+                    () -> api.expect(200, "PUT", route, "{'count':3}")
+                                    .get("partitionsLeft")
+                                    .asInt()
+                            == 0);
+
+            assertThat(api.get(topic).get("replicationFactor").asInt()).isEqualTo(3);
+            assertThat(api.get(topic).get("underReplicatedPartitions").asInt()).isZero();
+        }
+    }
+
+    @Test
     void anyNodeRespondsForTheClusterWhileAnotherStops(@TempDir Path data) throws IOException {
         try (HttpFixture fixture = new HttpFixture(data, 3)) {
             ApiClient first = ApiClient.serve(fixture, 1, Map.of());

@@ -49,6 +49,9 @@ class ApiRightsTest extends OnOneNode {
             GET /cluster/throughput                     |
             GET /cluster/traffic                        |
             GET /topics/secret/traffic                  |
+            GET /topics/secret/writers                  |
+            GET /topics/secret/consumers                |
+            GET /topics/none/consumers                  |
             GET /cluster/configs                        |
             PATCH /cluster/configs                      | {'configs':{'log.retention.ms':1}}
             GET /nodes/1/configs                        |
@@ -74,6 +77,7 @@ class ApiRightsTest extends OnOneNode {
             GET /topic-restores                         |
             POST /topic-restores                        | {'topic':'secret'}
             DELETE /topic-restores/secret               |
+            PUT /topics/secret/replication-factor       | {'count':1}
             POST /topics/secret/purge                   | {}
             GET /groups/hidden                          |
             DELETE /groups/hidden                       |
@@ -91,6 +95,7 @@ class ApiRightsTest extends OnOneNode {
             DELETE /outboxes/cluster/scheduled?id=a     |
             GET /outboxes/cluster/inbox-keys            |
             POST /outboxes/cluster/inbox-keys/1/retry   |
+            POST /outboxes/cluster/inbox-keys/retry     |
             DELETE /outboxes/cluster/inbox-keys/1       |
             GET /clients                                |
             GET /clients/any                            |
@@ -181,6 +186,20 @@ class ApiRightsTest extends OnOneNode {
         allow("watcher", "write", "topic", "secret");
         watcher.expect(403, "POST", "/topics/secret/purge", "{}");
         assertThat(each(watcher.get("/topics/secret/records"), "/value/text")).containsExactly("v");
+    }
+
+    @Test
+    void consumersAndClientIdsNeedTheirOwnRights() {
+        ApiClient visitor = user("visitor");
+        allow("visitor", "describe", "topic", "secret");
+        assertThat(visitor.get("/topics/secret/consumers"))
+                .isEqualTo(json("{'items':[],'total':0,'hidden':1,'warning':null}"));
+        assertThat(each(visitor.get("/topics/secret/writers"), "/kind")).containsExactly("others");
+
+        allow("visitor", "describe", "group", "hidden");
+        allow("visitor", "describe", "cluster", "kafka-cluster");
+        assertThat(each(visitor.get("/topics/secret/consumers"), "/name")).containsExactly("hidden");
+        assertThat(each(visitor.get("/topics/secret/writers"), "/clientId")).containsExactly("rowlock-http");
     }
 
     @Test

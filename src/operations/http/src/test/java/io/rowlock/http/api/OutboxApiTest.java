@@ -1,6 +1,7 @@
 package io.rowlock.http.api;
 
 import static io.rowlock.http.api.ApiClient.each;
+import static io.rowlock.http.api.ApiClient.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -14,7 +15,10 @@ import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,8 +71,10 @@ class OutboxApiTest {
             assertThat(each(ada.get(scheduled("read")), "/dueMs")).containsExactly("4102444800000");
             ada.expect(403, "DELETE", scheduled("read"), "");
             ada.expect(403, "DELETE", "/outboxes/shop/inbox-keys/4", "");
+            ada.expect(403, "POST", "/outboxes/shop/inbox-keys/retry", "");
             retriesAndDiscardsWithAlterAndWrite(fixture, ada);
             resolvesInboxKeysWithAlterAndRead(ada);
+            retriesAllReadableKeysUpToTheLimit(source, ada);
             assertThat(each(ada.get("/outboxes/shop/scheduled"), "/topic")).containsExactly("described");
         }
     }
@@ -105,11 +111,46 @@ class OutboxApiTest {
         String keys = "/outboxes/shop/inbox-keys";
         assertThat(each(ada.get(keys), "/lastError")).containsExactly("broken", "null");
         assertThat(each(ada.get(keys), "/key/text")).containsExactly("k", "");
+        assertThat(each(ada.get(keys + "?filter=BROK"), "/inbox")).containsExactly("read");
+        assertThat(each(ada.get(keys + "?filter=k"), "/inbox")).containsExactly("read");
+        assertThat(each(ada.get(keys + "?filter=Scribe"), "/inbox")).containsExactly("described");
+        assertThat(each(ada.get(keys + "?inbox=described"), "/inbox")).containsExactly("described");
+        for (String query : List.of("inbox=rea", "inbox=secret", "filter=%25", "filter=%00")) {
+            assertThat(each(ada.get(keys + "?" + query), "/inbox")).as(query).isEmpty();
+        }
         ada.expect(404, "DELETE", keys + "/6", "");
         ada.expect(403, "POST", keys + "/9/retry", "");
         ada.expect(204, "POST", keys + "/4/retry", "");
         assertThat(ada.get(keys).at("/items/0/dueMs").asLong()).isPositive();
         ada.expect(204, "DELETE", keys + "/4", "");
         assertThat(each(ada.get(keys), "/topic")).containsExactly("described");
+    }
+
+    private static void retriesAllReadableKeysUpToTheLimit(SourceSettings source, ApiClient ada) throws SQLException {
+        String retry = "/outboxes/shop/inbox-keys/retry";
+        try (Connection connection = source.connect();
+                Statement statement = connection.createStatement()) {
+            statement.execute("""
+                    INSERT INTO rowlock.inbox_record (id, sink_id, due, record_offset, record_millis, partition, size, last_error)
+                    SELECT 100 + n, sink_id, 'infinity', n, 0, 0, 1, 'error ' || n || '.'
+                    FROM rowlock.inbox, generate_series(1, 10003) AS n WHERE name = 'read'""");
+            connection.setAutoCommit(false);
+            statement.execute("SELECT FROM rowlock.inbox_record WHERE id = 101 FOR UPDATE");
+            assertThat(ada.post(retry + "?filter=error%201.", "")).isEqualTo(json("{'retried':0,'remaining':0}"));
+            connection.commit();
+
+            assertThat(ada.post(retry + "?filter=error%201.", "")).isEqualTo(json("{'retried':1,'remaining':0}"));
+            assertThat(ada.post(retry, "")).isEqualTo(json("{'retried':10000,'remaining':2}"));
+            assertThat(ada.post(retry, "")).isEqualTo(json("{'retried':2,'remaining':0}"));
+            assertThat(heldIds(statement)).isEqualTo("{6,9}");
+        }
+    }
+
+    private static String heldIds(Statement statement) throws SQLException {
+        try (ResultSet row = statement.executeQuery(
+                "SELECT array_agg(id ORDER BY id)::text FROM rowlock.inbox_record WHERE due = 'infinity'")) {
+            row.next();
+            return row.getString(1);
+        }
     }
 }

@@ -4,7 +4,7 @@ import io.rowlock.schema.InvalidSchemaException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The limits of docs/reference/schema-compatibility.md. Lengths are in characters. */
+/** The limits of docs/reference/limits.md#schema-formats. Lengths are in characters. */
 public final class Limits {
 
     public static final int SCHEMA_LENGTH = 1 << 20;

@@ -10,6 +10,7 @@ import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.ManifestCache;
 import io.rowlock.broker.backup.undo.TopicCopy;
 import io.rowlock.broker.cluster.backup.AuditState;
+import io.rowlock.broker.cluster.backup.BackupProblem;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestAdoption;
@@ -17,6 +18,7 @@ import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.backup.RestoreOrigin;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
@@ -34,8 +36,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It needs no lease. A manifest counts once the metadata names it, and that change succeeds only on top of the manifest that it
  * continues. Each round first looks for later manifests in the bucket, so a restored PostgreSQL forgets nothing.
+ *
+ * <p>A restored PostgreSQL may lack a tiered topic that a node writes back later. After the adoption of a manifest that
+ * is two or more ahead, the manifests therefore keep all tiered partitions that the metadata lacks, for one backup
+ * retention. A topic that is written back after that time starts at its local start.
  */
 public final class BackupCoordinator {
 
@@ -50,9 +55,6 @@ public final class BackupCoordinator {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
-
-    /** The start of a stored problem that concerns one topic. */
-    private static final Pattern PARTITION = Pattern.compile("partition (\\S+)-\\d+ ");
 
     private final BucketContext node;
     private final GrowingTimeout queries;
@@ -105,14 +107,14 @@ public final class BackupCoordinator {
         MetadataImage image = node.image();
         BackupState state = BackupState.in(image);
         Duration limit = node.config().interval().multipliedBy(2).plus(OVERDUE_AFTER);
-        if (!state.problem().isEmpty()) {
-            for (String part : state.problem().split("; (?=partition )", -1)) {
-                Matcher partition = PARTITION.matcher(part);
-                alerts.report(
-                        AlertKind.BACKUP_PROBLEM,
-                        partition.lookingAt() ? partition.group(1) : "",
-                        "The backup has a problem: " + part);
-            }
+        List<BackupProblem> problems = BackupProblem.in(image);
+        if (!problems.isEmpty()) {
+            problems.forEach(each ->
+                    alerts.report(AlertKind.BACKUP_PROBLEM, each.topic(), "The backup has a problem: " + each.text()));
+        } else if (!state.problem().isEmpty()) {
+            // The text may name a topic that the user may not describe.
+            alerts.report(
+                    AlertKind.BACKUP_PROBLEM, "", "The backup has a problem. The view rowlock.v_backup has its cause.");
         } else if (node.runningSince(state.recoverableAtMillis()).compareTo(limit) > 0) {
             alerts.report(
                     AlertKind.BACKUP_PROBLEM,
@@ -147,7 +149,8 @@ public final class BackupCoordinator {
                         : publish(
                                         state.manifest(),
                                         timeline,
-                                        new ManifestRound.Result(base, state.problem(), state.audit()))
+                                        base,
+                                        stateOf(base, timeline, state.problem(), state.audit())::storeIn)
                                 .thenApply(done -> base))
                 .thenCompose(base -> collect(base, state.audit())
                         .thenCompose(
@@ -236,21 +239,32 @@ public final class BackupCoordinator {
         return sections;
     }
 
+    private BackupState stateOf(Manifest manifest, long timeline, String problem, AuditState audited) {
+        return new BackupState(
+                manifest.id(),
+                timeline,
+                manifest.recoverableAtMillis(),
+                manifest.bytes(),
+                node.store().location(),
+                problem,
+                audited);
+    }
+
     private CompletionStage<Void> publish(ManifestId expected, long timeline, ManifestRound.Result result) {
-        Manifest manifest = result.manifest();
+        BackupState next = stateOf(result.manifest(), timeline, "", result.audit());
+        return publish(
+                expected,
+                timeline,
+                result.manifest(),
+                entries -> BackupProblem.store(entries, next, next.location(), result.problems()));
+    }
+
+    private CompletionStage<Void> publish(
+            ManifestId expected, long timeline, Manifest manifest, Consumer<EntryEditor> storeState) {
         MetadataImage image = node.image();
         List<PartitionId> deleted = image.entries().get(DeletedRecords.STORED).keySet().stream()
                 .filter(id -> image.topic(id.topicId()) == null)
                 .toList();
-        BackupState next = new BackupState(
-                        manifest.id(),
-                        timeline,
-                        manifest.recoverableAtMillis(),
-                        manifest.bytes(),
-                        "",
-                        "",
-                        result.audit())
-                .withProblem(node.store().location(), result.problem());
         // An eviction needs two manifests, so the next one has no evicted records of a topic that the metadata lacks.
         boolean farAhead = manifest.id().number() > expected.number() + 1;
         long keepUntil = node.clock().wallMillis() + node.config().retention().toMillis();
@@ -260,7 +274,7 @@ public final class BackupCoordinator {
                     boolean follows = (stored.equals(expected) || stored.equals(manifest.id()))
                             && entries.get(ProducerIdFloor.STORED) == timeline;
                     if (follows) {
-                        next.storeIn(entries);
+                        storeState.accept(entries);
 
                         DeletedRecords.remove(entries, deleted);
                         if (farAhead) {
@@ -271,7 +285,7 @@ public final class BackupCoordinator {
                 })
                 .thenAccept(published -> {
                     if (!published) {
-                        throw new IllegalStateException("another node has published a manifest meanwhile");
+                        throw new LostRaceException();
                     }
                     if (farAhead) {
                         warnOfUnknownPartitions(manifest, image, keepUntil);
@@ -296,10 +310,10 @@ public final class BackupCoordinator {
 
     private void onPublished(ManifestRound.Result result) {
         lastPublished = result.manifest().id();
-        if (result.problem().isEmpty()) {
+        if (result.problems().isEmpty()) {
             outage.succeeded();
         } else {
-            outage.failed(new IOException(result.problem()));
+            outage.failed(new IOException(BackupProblem.join(result.problems())));
         }
         // The source of a restore must not expire.
         if (TopicRestore.in(node.image()).stream().noneMatch(TopicRestore::isRunning)) {
@@ -309,6 +323,12 @@ public final class BackupCoordinator {
 
     /** Stores the failure for the SQL view, at most once in an interval. Never fails. */
     private CompletionStage<Boolean> storeProblem(Throwable failure) {
+        if (Stages.cause(failure) instanceof LostRaceException) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Discarding a manifest, because another node has published one meanwhile");
+            return CompletableFuture.completedFuture(false);
+        }
         outage.failed(failure);
         long now = node.clock().monotonicNanos();
         if (!BackupState.in(node.image()).problem().isEmpty()
@@ -318,14 +338,21 @@ public final class BackupCoordinator {
         problemStoredAtNanos = now;
         return cluster.metadata()
                 .transact(entries -> {
-                    entries.get(BackupState.STORED)
-                            .withProblem(node.store().location(), OutageLogger.reason(failure))
-                            .storeIn(entries);
+                    BackupProblem.store(
+                            entries,
+                            entries.get(BackupState.STORED),
+                            node.store().location(),
+                            List.of(BackupProblem.ofCluster(OutageLogger.reason(failure))));
                     return true;
                 })
                 .exceptionally(unstored -> {
                     LOG.log(System.Logger.Level.DEBUG, "Cannot store the backup's problem", unstored);
                     return false;
                 });
+    }
+
+    /** Two nodes run a round while the duty moves between them. The backup is as current as the winner's manifest. */
+    private static final class LostRaceException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 }

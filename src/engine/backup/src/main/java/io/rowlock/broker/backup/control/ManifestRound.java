@@ -6,6 +6,7 @@ import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.spi.BackupSection;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.cluster.backup.AuditState;
+import io.rowlock.broker.cluster.backup.BackupProblem;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.ManifestAdoption;
 import io.rowlock.broker.cluster.backup.ManifestId;
@@ -24,6 +25,7 @@ import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,7 +38,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +52,8 @@ final class ManifestRound {
     /** After this time, or one interval, a manifest lists what there is. */
     private static final Duration FLUSH_TIME_MAX = Duration.ofMinutes(1);
 
-    /** @param problem what the manifest lacks, or empty */
-    record Result(Manifest manifest, String problem, AuditState audit) {}
+    /** @param problems what the manifest lacks */
+    record Result(Manifest manifest, List<BackupProblem> problems, AuditState audit) {}
 
     private final BucketContext node;
     private final ClusterAccess cluster;
@@ -65,7 +66,7 @@ final class ManifestRound {
     private final Map<PartitionId, UploadedPartition> offers = new ConcurrentHashMap<>();
     private final Map<Integer, String> absences = new ConcurrentHashMap<>();
     private final Set<PartitionId> damaged = new HashSet<>();
-    private final List<String> damage = new ArrayList<>();
+    private final List<BackupProblem> damage = new ArrayList<>();
 
     ManifestRound(
             BucketContext node,
@@ -99,7 +100,9 @@ final class ManifestRound {
         offers.forEach((partition, offer) -> {
             TopicInfo topic = node.image().topic(partition.topicId());
             if (topic != null) {
-                offer.losses().forEach(message -> losses.add(new Loss("the backup", topic.name(), message)));
+                offer.losses()
+                        .forEach(message ->
+                                losses.add(new Loss("the backup", topic.name(), List.of(partition.index()), message)));
             }
         });
         return losses.isEmpty()
@@ -168,7 +171,7 @@ final class ManifestRound {
         copies.forEach((partition, index) -> listings.put(
                 partition,
                 new Manifest.Listing(index, evictableEnd(base.listing(partition).index(), index))));
-        List<String> behind = new ArrayList<>();
+        List<BackupProblem> behind = new ArrayList<>();
         for (TopicInfo topic : image.topics()) {
             for (PartitionInfo info : topic.partitions()) {
                 PartitionId partition = new PartitionId(topic.id(), info.index());
@@ -182,7 +185,9 @@ final class ManifestRound {
                 }
                 noteDamage(topic, partition, offer);
                 if (offer == null ? barrier.waitsFor(partition) : !barrier.isPassedBy(partition, offer, index)) {
-                    behind.add("partition " + topic.name() + "-" + info.index() + " is behind: " + cause(info, offer));
+                    behind.add(new BackupProblem(
+                            topic.name(),
+                            "partition " + topic.name() + "-" + info.index() + " is behind: " + cause(info, offer)));
                 }
             }
         }
@@ -193,17 +198,20 @@ final class ManifestRound {
                 writeSections(image, behind.isEmpty()),
                 listings);
         node.bucket().write(manifest);
-        String problem = Stream.of(summary(damage), summary(behind), Optional.ofNullable(audit.failure()))
+        List<BackupProblem> problems = Stream.of(
+                        summary(damage),
+                        summary(behind),
+                        Optional.ofNullable(audit.failure()).map(BackupProblem::ofCluster))
                 .flatMap(Optional::stream)
-                .collect(Collectors.joining("; "));
-        return new Result(manifest, problem, new AuditState(audit.state().cursor(), damaged));
+                .toList();
+        return new Result(manifest, problems, new AuditState(audit.state().cursor(), damaged));
     }
 
-    private static Optional<String> summary(List<String> all) {
+    private static Optional<BackupProblem> summary(List<BackupProblem> all) {
         return all.stream()
-                .sorted()
-                .findFirst()
-                .map(first -> first + (all.size() > 1 ? " (and " + (all.size() - 1) + " more)" : ""));
+                .min(Comparator.comparing(BackupProblem::text))
+                .map(first -> new BackupProblem(
+                        first.topic(), first.text() + (all.size() > 1 ? " (and " + (all.size() - 1) + " more)" : "")));
     }
 
     private void noteDamage(TopicInfo topic, PartitionId partition, @Nullable UploadedPartition offer) {
@@ -219,10 +227,12 @@ final class ManifestRound {
                     name);
         } else {
             damaged.add(partition);
-            damage.add(name + " is damaged: "
-                    + Objects.requireNonNullElse(
-                            offer == null ? null : offer.damage(),
-                            "an object is missing, and its leader has not replaced it yet"));
+            damage.add(new BackupProblem(
+                    topic.name(),
+                    name + " is damaged: "
+                            + Objects.requireNonNullElse(
+                                    offer == null ? null : offer.damage(),
+                                    "an object is missing, and its leader has not replaced it yet")));
         }
     }
 
@@ -266,7 +276,7 @@ final class ManifestRound {
     private void repairSection(String name, ObjectId stored, byte @Nullable [] content) throws IOException {
         String problem = "the object " + node.bucket().keys().section(name, stored) + " is missing or damaged";
         if (content == null) {
-            damage.add(problem + ", and is replaced once no partition is behind");
+            damage.add(BackupProblem.ofCluster(problem + ", and is replaced once no partition is behind"));
         } else {
             LOG.log(System.Logger.Level.WARNING, "Uploading a section again, because {0}", problem);
             node.bucket().writeSection(name, content, stored.generation(), stored.nonce());

@@ -14,7 +14,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Searches one {@link KeyRange} before each manifest for listed objects that are missing. One search may run at a time. */
+/**
+ * Searches one {@link KeyRange} before each manifest for listed objects that are missing. One search may run at a time.
+ *
+ * <p>The metadata entry {@code backup} has the position of the search and the damaged partitions, so another node can
+ * continue it.
+ */
 final class ObjectAudit {
 
     /** A later pass finds the others. */

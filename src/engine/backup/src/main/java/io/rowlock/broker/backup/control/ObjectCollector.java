@@ -31,6 +31,9 @@ import java.util.stream.Collectors;
  *
  * <p>It reads only the oldest manifest that stays. A later one lists either objects of that manifest, or new ones, and those are at most
  * {@link ObjectId#GENERATIONS_MAX} generations older. So a second collector on another node is harmless too.
+ *
+ * <p>It deletes the object of a deleted topic together with the manifest that the object names, and before any chunk. A
+ * listed topic would otherwise lack its chunks.
  */
 final class ObjectCollector {
 

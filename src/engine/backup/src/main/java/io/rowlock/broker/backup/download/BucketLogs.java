@@ -11,8 +11,10 @@ import io.rowlock.broker.backup.state.RunningUploads;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.backup.ManifestId;
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.RestoredTopic;
+import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.PartitionRead;
@@ -36,7 +38,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link RemoteLogs} of a node that has a bucket. It decides from the manifest in memory. Thread-safe. */
+/**
+ * The {@link RemoteLogs} of a node that has a bucket. It decides from the manifest in memory. Thread-safe.
+ *
+ * <p>DeleteRecords stores its offset in the metadata before it responds. A new leader would otherwise serve the deleted
+ * records from the bucket until the next manifest.
+ *
+ * <p>The leader epochs of evicted records come from the index. A sink retries until this node's manifest has them.
+ * OffsetForLeaderEpoch and share groups do not wait, so without those epochs a truncation appears at the local start.
+ */
 public final class BucketLogs implements RemoteLogs {
 
     private static final System.Logger LOG = System.getLogger(BucketLogs.class.getName());
@@ -295,7 +305,11 @@ public final class BucketLogs implements RemoteLogs {
         if (manifests.last().id().equals(ManifestId.NONE)) {
             // A new data directory. A partition is known to be empty only in its first epoch, or from an earlier
             // leader.
-            return log.endOffset() == 0 && leaderEpoch > 0 && !admitted;
+            TopicInfo topic = node.image().topic(partition.key().topicId());
+            TopicStart start = topic == null ? TopicStart.ZERO : TopicStart.of(topic.configs());
+            return log.endOffset() <= start.offset(partition.key().index())
+                    && leaderEpoch > start.leaderEpoch()
+                    && !admitted;
         }
         PartitionIndex index = index(partition);
         LinkedTopic link = partition.settings().link();

@@ -139,7 +139,7 @@ final class LeaderCatchUp {
             if (hasLostRestoredCopy(partition, index, log)) {
                 return CompletableFuture.failedFuture(
                         new IOException("the bucket lacks its restored records from offset " + log.endOffset()
-                                + " on. See docs/manage/restore-topic.md"));
+                                + " on. See docs/manage/backup-and-restore.md#restore-a-topic"));
             }
             return log.endOffset() == index.recordsEnd()
                     ? endTransactions(index, log)

@@ -7,6 +7,9 @@ import io.rowlock.broker.partition.storage.LogSnapshot;
 /**
  * Compares a replica's log with the bucket by their leader epochs, as replicas compare their logs. They differ only if committed records
  * were lost, in an unclean election or with a disk.
+ *
+ * <p>If the common prefix ends below the local start, the offsets in between become a gap, which consumers skip. A log
+ * that was empty at its election has no epoch to compare, so it continues whatever the index has below its start.
  */
 public record LogComparison(PartitionIndex index, LogSnapshot log) {
 

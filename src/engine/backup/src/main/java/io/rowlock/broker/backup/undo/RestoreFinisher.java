@@ -33,7 +33,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the topics whose copies are complete, and finishes abandoned deletions, while this node coordinates the backup. Thread-safe. */
+/**
+ * Creates the topics whose copies are complete, and finishes abandoned deletions, while this node coordinates the
+ * backup. Thread-safe.
+ *
+ * <p>Two manifests must list the copy first, because a restored PostgreSQL may adopt another manifest with the same
+ * number, which lacks the copy. The topic names the second manifest, and an empty leader waits for that one. It would
+ * otherwise serve clients and truncate the backup. A leader also waits if the bucket has lost the copy, because new
+ * records would take the restored offsets and the groups would skip them.
+ *
+ * <p>The job also waits for the transactions that had called {@code rowlock.consume} at the time of the deletion. If
+ * one of them committed later, its record would be processed again.
+ */
 public final class RestoreFinisher {
     private static final System.Logger LOG = System.getLogger(RestoreFinisher.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(1);

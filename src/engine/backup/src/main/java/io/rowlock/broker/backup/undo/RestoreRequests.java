@@ -3,7 +3,7 @@ package io.rowlock.broker.backup.undo;
 import io.rowlock.broker.backup.format.SavedTopic;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.cluster.MetadataAccess;
-import io.rowlock.broker.cluster.backup.BackupState;
+import io.rowlock.broker.cluster.backup.BackupProblem;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -86,7 +86,7 @@ public final class RestoreRequests {
                 .setFailed(!job.isRunning())
                 .setCopiedBytes(job.status().copiedBytes())
                 .setTotalBytes(job.totalBytes())
-                .setProblem(problem.isEmpty() ? BackupState.in(node.image()).problem() : problem);
+                .setProblem(problem.isEmpty() ? BackupProblem.describe(node.image(), job.name()::equals) : problem);
     }
 
     public CompletionStage<RestoreTopicResponse> restore(RestoreTopicRequest request) {
@@ -182,8 +182,8 @@ public final class RestoreRequests {
     private CompletionStage<RestoreTopicResponse> start(RestoreTopicRequest request, List<SavedTopics.Found> found) {
         MetadataImage image = node.image();
         SavedTopic topic = found.get(0).topic();
-        RestoreTopicResponse plan = RestorePreview.of(found);
         TopicInfo existing = image.topic(request.target());
+        RestoreTopicResponse plan = RestorePreview.of(found, existing);
         RestoredTopic earlier = existing == null ? null : RestoredTopic.of(existing.configs());
         // The id follows from the request, so a repeated one finds its topic, and no client chooses the id of another.
         UUID id = UUID.nameUUIDFromBytes((request.attemptId() + request.target() + ProducerIdFloor.timeline(image))

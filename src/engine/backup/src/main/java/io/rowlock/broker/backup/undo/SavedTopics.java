@@ -30,7 +30,12 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds topics in the objects of deletions, and in manifests. Every call blocks. Thread-safe. */
+/**
+ * Finds topics in the objects of deletions, and in manifests. Every call blocks. Thread-safe.
+ *
+ * <p>PostgreSQL may lose a deletion, and a second deletion then saves empty logs. Of several objects for one topic, the
+ * one with the most records therefore counts.
+ */
 final class SavedTopics {
     private static final System.Logger LOG = System.getLogger(SavedTopics.class.getName());
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Deletes topics so that they can be restored: it stops their writes, and waits for a {@link FinalUpload}. Thread-safe and non-blocking. */
@@ -28,8 +29,16 @@ public final class TopicDeletions {
     private final ManifestCache manifests;
     private final MetadataAccess metadata;
     private final PeerRequests peers;
+    private final Function<List<UUID>, CompletionStage<List<DeleteTopicResult>>> lastStep;
 
-    public TopicDeletions(BucketContext node, ManifestCache manifests, MetadataAccess metadata, PeerRequests peers) {
+    /** @param lastStep deletes topics from the metadata */
+    public TopicDeletions(
+            BucketContext node,
+            ManifestCache manifests,
+            MetadataAccess metadata,
+            PeerRequests peers,
+            Function<List<UUID>, CompletionStage<List<DeleteTopicResult>>> lastStep) {
+        this.lastStep = lastStep;
         this.node = node;
         this.manifests = manifests;
         this.metadata = metadata;
@@ -43,7 +52,7 @@ public final class TopicDeletions {
                 .map(TopicInfo::id)
                 .toList();
         if (backedUp.isEmpty() || !FeatureLevels.finalizedIn(node.image()).isEnabled(Feature.RECOVERY)) {
-            return metadata.store().deleteTopics(ids);
+            return lastStep.apply(ids);
         }
         PendingDeletion mark = new PendingDeletion(
                 node.clock().wallMillis(),
@@ -61,7 +70,9 @@ public final class TopicDeletions {
         List<UUID> ids = node.image().topics().stream()
                 .filter(topic -> {
                     PendingDeletion mark = PendingDeletion.of(topic.configs());
-                    return mark != null && node.runningSince(mark.sinceMillis()).compareTo(ABANDONED_AFTER) > 0;
+                    return mark != null
+                            && PendingDeletion.isRestorable(topic.configs())
+                            && node.runningSince(mark.sinceMillis()).compareTo(ABANDONED_AFTER) > 0;
                 })
                 .map(TopicInfo::id)
                 .toList();
@@ -75,13 +86,13 @@ public final class TopicDeletions {
                                 peers,
                                 manifests.last(),
                                 find(ids)
-                                        .filter(topic -> PendingDeletion.isIn(topic.configs()))
+                                        .filter(topic -> PendingDeletion.isRestorable(topic.configs()))
                                         .toList())
                         .run())
                 .thenCompose(losses -> losses.isEmpty()
                         ? CompletableFuture.<Void>completedFuture(null)
                         : metadata.updateEntries(entries -> Loss.report(entries, losses)))
-                .thenCompose(reported -> metadata.store().deleteTopics(ids));
+                .thenCompose(reported -> lastStep.apply(ids));
     }
 
     private Stream<TopicInfo> find(List<UUID> ids) {

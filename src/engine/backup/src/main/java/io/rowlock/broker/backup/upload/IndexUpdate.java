@@ -30,7 +30,12 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One step that brings a partition's index closer to the leader's log. It blocks on the disk and on the bucket. */
+/**
+ * One step that brings a partition's index closer to the leader's log. It blocks on the disk and on the bucket.
+ *
+ * <p>If a topic loses {@code remote.storage.enable} without {@code remote.log.delete.on.disable}, as in a restore of
+ * PostgreSQL, the manifests keep its evicted records. With that setting, the leader drops them at once.
+ */
 final class IndexUpdate {
 
     /** Bounds the footer if segments are small, because a block has batches of one segment. */
@@ -132,7 +137,7 @@ final class IndexUpdate {
     }
 
     private PartitionIndex applyRetention(PartitionIndex before) throws IOException {
-        RetentionConfig retention = partition.settings().log().retention();
+        RetentionConfig retention = partition.retention();
         PartitionIndex index = before;
         while (retention.deleteEnabled() && !index.extents().isEmpty()) {
             Extent first = index.extents().get(0);
@@ -157,9 +162,8 @@ final class IndexUpdate {
     }
 
     private boolean hasExpired(Extent extent, RetentionConfig retention) {
-        return retention.millis() != RetentionConfig.UNLIMITED
-                && extent.maxTimestamp() >= 0
-                && node.clock().wallMillis() - extent.maxTimestamp() > retention.millis();
+        return extent.maxTimestamp() >= 0
+                && node.clock().wallMillis() - extent.maxTimestamp() > retention.maxAgeMillis(extent.end());
     }
 
     /**

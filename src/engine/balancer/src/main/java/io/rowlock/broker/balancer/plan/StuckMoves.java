@@ -5,7 +5,13 @@ import java.time.Duration;
 import java.util.Collections;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the balancer's own moves that cannot complete. It never touches those of an operator. */
+/**
+ * Ends the balancer's own moves that cannot complete. It never touches those of an operator.
+ *
+ * <p>A move is cancelled if a target is dead, cordoned, offline or full, because a drain would otherwise wait forever.
+ * A reassignment is the balancer's own only while a running move names its target. An operator's request for that
+ * partition ends the ownership in the same transaction.
+ */
 final class StuckMoves {
 
     private static final Duration SLOW = Duration.ofHours(1);

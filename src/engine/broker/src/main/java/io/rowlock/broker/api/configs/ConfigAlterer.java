@@ -276,8 +276,8 @@ public final class ConfigAlterer {
     /** An unavailable store gives a retriable error. Any other failure is a bug, and is logged. */
     private static Outcome failed(Throwable failure) {
         Throwable cause = Stages.cause(failure);
-        if (cause instanceof MetadataUnavailableException) {
-            return new Outcome(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
+        if (cause instanceof MetadataUnavailableException unavailable) {
+            return new Outcome(ErrorCode.NOT_CONTROLLER, unavailable.clientMessage());
         }
         LOG.log(System.Logger.Level.ERROR, "A config change failed", cause);
         return new Outcome(ErrorCode.UNKNOWN_SERVER_ERROR, "The change failed. See the broker's log for the cause.");

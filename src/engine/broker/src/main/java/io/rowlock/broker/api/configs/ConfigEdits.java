@@ -14,6 +14,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.RetentionConsumers;
 import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingType;
@@ -49,7 +50,10 @@ final class ConfigEdits {
     /** Validates the topic's whole configuration, including settings that the request does not change. */
     ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
         return (current, overrides) -> {
-            Map<String, String> next = alteration.replacesAll() ? new TreeMap<>() : LinkedTopic.settingsOf(current);
+            Map<String, String> next = LinkedTopic.settingsOf(current);
+            if (alteration.replacesAll()) {
+                next.keySet().removeIf(name -> !isActiveSafeguard(name, current));
+            }
             Reject rejection = applyAll(alteration, TopicConfigs::find, next);
             if (rejection != null) {
                 return rejection;
@@ -63,6 +67,7 @@ final class ConfigEdits {
                 }
                 BrokerSettings broker = staticSettings.withUsable(overrides, self, unusable -> {});
                 DeletionProtection.checkAvailable(next, features.isEnabled(Feature.RECOVERY));
+                RetentionConsumers.checkAvailable(next, features.isEnabled(Feature.CONSUMERS));
                 if (DeletionProtection.isOn(next)) {
                     DeletionProtection.pinRetention(next, ofEachNode(overrides));
                 }
@@ -83,6 +88,14 @@ final class ConfigEdits {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
             }
         };
+    }
+
+    /** A tool that replaces all settings sends only those that it manages. A safeguard therefore ends only by an explicit value. */
+    private static boolean isActiveSafeguard(String name, Map<String, String> configs) {
+        return (name.equals(DeletionProtection.NAME) && DeletionProtection.isOn(configs))
+                || (RetentionConsumers.isSetting(name)
+                        && !RetentionConsumers.of(configs).names().isEmpty())
+                || (SchemaConfigs.contains(name) && SchemaConfigs.validatesAny(configs));
     }
 
     /** The id -1 stands for the nodes without values of their own. */

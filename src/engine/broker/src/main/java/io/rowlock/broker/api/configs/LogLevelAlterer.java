@@ -57,7 +57,8 @@ final class LogLevelAlterer {
                     op.isKnown() ? op.operationName() + " operation" : "Unknown operation type " + op.operation();
             return Outcome.invalidRequest(operation + " is not allowed for the BROKER_LOGGER resource");
         }
-        if (!known.contains(op.name())) {
+        // A package has no logger until its level is set.
+        if (known.stream().noneMatch(logger -> logger.equals(op.name()) || logger.startsWith(op.name() + "."))) {
             return new Outcome(ErrorCode.INVALID_CONFIG, "Logger " + op.name() + " does not exist!");
         }
         if (op.operation() == ConfigOp.DELETE) {

@@ -25,10 +25,16 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
     record Count(long deleted, long evicted, long compacted) {}
 
     boolean canDelete() {
+        return expiresSooner() || lowers(TopicSettings::retentionBytes) || endsTiering() || beginsCompaction();
+    }
+
+    private boolean expiresSooner() {
         return lowers(TopicSettings::retentionMs)
-                || lowers(TopicSettings::retentionBytes)
-                || endsTiering()
-                || beginsCompaction();
+                || (after.cleanupDelete()
+                        && after.retentionMs() >= 0
+                        && !before.retentionConsumers()
+                                .shortenedIn(after.retentionConsumers())
+                                .isEmpty());
     }
 
     private boolean lowers(ToLongFunction<TopicSettings> limit) {
@@ -58,7 +64,7 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
         long start = partition.startOffset(log);
         long end = Math.max(start, view.highWatermark());
         long bySize = Math.max(endsTiering() ? log.startOffset() : start, startBySize(partition, log, end));
-        CompletionStage<Long> byAge = lowers(TopicSettings::retentionMs)
+        CompletionStage<Long> byAge = expiresSooner()
                 ? TimestampLookup.firstAtOrAfter(partition, log, Math.max(0, atMillis - after.retentionMs()), end)
                         .thenApply(found -> found.map(TimestampOffset::offset).orElse(end))
                 : CompletableFuture.completedFuture(start);

@@ -21,6 +21,9 @@ import java.util.concurrent.Executor;
 /**
  * Treats the fetch offsets of followers as acknowledgements. An offset counts only in the current leader epoch, and
  * only if the follower's log has not diverged.
+ *
+ * <p>Members of the ISR and the ELR never restart their logs. They have every committed record, and a crash during the
+ * restart would shorten their log.
  */
 final class FollowerAcks {
 

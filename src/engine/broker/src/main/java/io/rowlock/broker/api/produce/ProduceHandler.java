@@ -9,6 +9,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionAppend;
 import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.metrics.TopicWriter;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.transaction.TransactionVerifier;
 import io.rowlock.broker.partition.transaction.TransactionalWrite;
@@ -158,10 +159,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
                 ? verifier.write(transactionalId, context.apiVersion())
                 : null;
         AppendOrderQueue queue = context.attachment(AppendOrderQueue.class, AppendOrderQueue::new);
+        TopicWriter writer = TopicWriter.client(context.clientId());
         if (!partition.settings().records().acceptInPlace(batch, clock.wallMillis(), decompressAll)) {
             validateAndAppend(context, partition, records, queue, pending, response, (validated, completion) -> {
                 PartitionAppend append = new PartitionAppend(partition, validated, acks, deadline, completion);
                 append.setSource(queue, transaction);
+                append.setWriter(writer);
                 return append;
             });
             return;
@@ -169,6 +172,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         PartitionAppend append = new PartitionAppend(
                 partition, records.retain(), acks, deadline, outcome -> pending.complete(response, outcome));
         append.setSource(queue, transaction);
+        append.setWriter(writer);
         if (queue.isEmpty()) {
             if (context.isTimed() && acks != 0) {
                 append.measure();

@@ -71,9 +71,9 @@ public final class AlterPartitionReassignmentsHandler
     private static AlterPartitionReassignmentsResponse failed(
             boolean anyFactor, ReassignmentPlan plan, Throwable failure) {
         Throwable cause = Stages.cause(failure);
-        if (cause instanceof MetadataUnavailableException) {
+        if (cause instanceof MetadataUnavailableException unavailable) {
             // Kafka's clients retry on NOT_CONTROLLER.
-            String message = "The metadata store is unavailable. Try again.";
+            String message = unavailable.clientMessage();
             return response(anyFactor, plan.failed(ErrorCode.NOT_CONTROLLER, message))
                     .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
                     .setErrorMessage(message);

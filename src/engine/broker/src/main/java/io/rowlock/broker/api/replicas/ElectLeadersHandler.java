@@ -75,8 +75,8 @@ public final class ElectLeadersHandler implements ApiHandler<ElectLeadersRequest
 
     private static ElectLeadersResponse failed(Throwable failure, @Nullable List<TopicPartitions> requested) {
         Throwable cause = Stages.cause(failure);
-        if (cause instanceof MetadataUnavailableException) {
-            return failed(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.", requested);
+        if (cause instanceof MetadataUnavailableException unavailable) {
+            return failed(ErrorCode.NOT_CONTROLLER, unavailable.clientMessage(), requested);
         }
         LOG.log(System.Logger.Level.ERROR, "An election failed", cause);
         return failed(

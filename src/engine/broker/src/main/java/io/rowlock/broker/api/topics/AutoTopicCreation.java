@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,9 +43,12 @@ public final class AutoTopicCreation implements TopicService {
     private final BrokerSettings settings;
     private final TopicCreator creator;
     private final RandomSource random;
+    private final AwaitedRestores restores;
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
 
-    public AutoTopicCreation(BrokerSettings settings, TopicCreator creator, RandomSource random) {
+    public AutoTopicCreation(
+            BrokerSettings settings, TopicCreator creator, RandomSource random, AwaitedRestores restores) {
+        this.restores = restores;
         this.settings = settings;
         this.creator = creator;
         this.random = random;
@@ -53,6 +57,11 @@ public final class AutoTopicCreation implements TopicService {
     @Override
     public boolean enabled() {
         return settings.autoCreateTopicsEnable();
+    }
+
+    @Override
+    public @Nullable UUID awaitRestore(String name, MetadataImage image) {
+        return restores.await(name, image);
     }
 
     public int partitionsPerTopic() {
@@ -79,7 +88,10 @@ public final class AutoTopicCreation implements TopicService {
         for (String name : names) {
             errors.put(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
             // Clients must not auto-create Kafka's internal topics, which would stay empty.
-            if (TopicNames.isInternal(name) || name.equals(TopicNames.CLUSTER_METADATA) || inFlight.contains(name)) {
+            if (TopicNames.isInternal(name)
+                    || name.equals(TopicNames.CLUSTER_METADATA)
+                    || inFlight.contains(name)
+                    || awaitRestore(name, image) != null) {
                 continue;
             }
             TopicDecision decision = planner.plan(name);
@@ -104,7 +116,12 @@ public final class AutoTopicCreation implements TopicService {
     @Override
     public CompletionStage<Map<String, String>> createMissing(
             Collection<String> names, Map<String, String> configs, MetadataImage image) {
-        return createMissing(names, image, (planner, name) -> planner.plan(name, configs));
+        return createMissing(
+                names,
+                image,
+                (planner, name) -> awaitRestore(name, image) == null
+                        ? planner.plan(name, configs)
+                        : new Reject(ErrorCode.POLICY_VIOLATION, "It has SQL consumers, and awaits its restore."));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.store.AddPartitionsResult;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.UnknownOutcomes;
+import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
@@ -30,6 +31,7 @@ public final class PartitionAdder {
     private final ServedTopics served;
     private final RandomSource random;
     private final Supplier<@Nullable String> shortage;
+    private final Supplier<BrokerSettings> settings;
     private final UnknownOutcomes<NewPartitions> unknown;
 
     /** @param shortage supplies the reason why this node's disk is full, or null */
@@ -39,7 +41,9 @@ public final class PartitionAdder {
             ServedTopics served,
             Clock clock,
             RandomSource random,
-            Supplier<@Nullable String> shortage) {
+            Supplier<@Nullable String> shortage,
+            Supplier<BrokerSettings> settings) {
+        this.settings = settings;
         this.store = store;
         this.image = image;
         this.served = served;
@@ -94,7 +98,12 @@ public final class PartitionAdder {
         if (requestedTopics.isEmpty()) {
             return CompletableFuture.completedFuture(rejections);
         }
-        return store.addPartitions(additions)
+        return store.addPartitions(
+                        settings.get().initializesAddedPartitions()
+                                ? additions.stream()
+                                        .map(NewPartitions::withOffsets)
+                                        .toList()
+                                : additions)
                 .whenComplete((results, failure) -> {
                     if (failure != null) {
                         for (int i = 0; i < requestedTopics.size(); i++) {
@@ -124,6 +133,14 @@ public final class PartitionAdder {
                 if (!tried.equals(unknown.find(name)) || differs.count() != tried.countAfter()) {
                     retries.add(requestedTopics.get(i));
                 }
+            } else if (result instanceof AddPartitionsResult.TooManyOffsets many) {
+                rejections.put(
+                        name,
+                        new Reject(
+                                ErrorCode.POLICY_VIOLATION,
+                                "Each new partition needs an offset for " + many.groups()
+                                        + " groups, and a request may need " + NewPartitions.OFFSETS_MAX
+                                        + " offsets. Add fewer partitions at a time, or set added.partitions.initialize.offsets=false."));
             } else {
                 rejections.put(name, new Reject(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
             }

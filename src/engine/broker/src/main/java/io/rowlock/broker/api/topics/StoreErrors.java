@@ -18,8 +18,8 @@ final class StoreErrors {
      */
     static Reject toRejection(Throwable failure) {
         Throwable cause = Stages.cause(failure);
-        if (cause instanceof MetadataUnavailableException) {
-            return new Reject(ErrorCode.NOT_CONTROLLER, "The metadata store is unavailable. Try again.");
+        if (cause instanceof MetadataUnavailableException unavailable) {
+            return new Reject(ErrorCode.NOT_CONTROLLER, unavailable.clientMessage());
         }
         LOG.log(System.Logger.Level.ERROR, "A topic change failed", cause);
         return new Reject(ErrorCode.UNKNOWN_SERVER_ERROR, "The change failed. See the broker's log for the cause.");

@@ -12,6 +12,7 @@ import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.RetentionConsumers;
 import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.TieringRules;
 import io.rowlock.broker.config.TopicConfigs;
@@ -103,6 +104,8 @@ final class TopicPlanner {
             }
             DeletionProtection.checkAvailable(
                     configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.RECOVERY));
+            RetentionConsumers.checkAvailable(
+                    configs, FeatureLevels.finalizedIn(image).isEnabled(Feature.CONSUMERS));
             DeletionProtection.pinRetention(configs, List.of(settings));
             TopicSettings.checkConsistency(configs, settings);
             TieringRules.checkOutagePolicy(

@@ -326,6 +326,12 @@ class AlterConfigsTest {
     // Loggers
 
     @Test
+    void aPackageAboveALoggerHasALevelToo() {
+        assertThat(change(BROKER_LOGGER, "1", op(SET, "io", "DEBUG"))).isEqualTo("NONE");
+        assertThat(change(BROKER_LOGGER, "1", op(SET, "io.row", "DEBUG"))).contains("does not exist");
+    }
+
+    @Test
     void levelsOfLoggersChangeUntilTheyAreUnset() {
         assertThat(change(BROKER_LOGGER, "1", op(SET, "io.rowlock", "DEBUG"), op(SET, "root", "WARN")))
                 .isEqualTo("NONE");
@@ -429,6 +435,39 @@ class AlterConfigsTest {
                 .containsExactly(null, null, "Unknown resource type 8", "Null value not supported for : retention.ms");
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "3"));
         assertThat(cluster.image().brokerOverrides().allNodes()).isEqualTo(Map.of("max.connections", "30"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "deletion.protection, true, false",
+        "retention.consumers, billing, ''",
+        "value.schema.validation, id, none",
+        "confluent.key.schema.validation, true, false"
+    })
+    void alterConfigsEndsASafeguardOnlyByAnExplicitValue(String name, String on, String off) {
+        create(Map.of());
+        cluster.store.updateEntries(entries -> FeatureRules.update(entries, FeatureLevels.SUPPORTED, false));
+        assertThat(change(TOPIC, "t", op(SET, name, on), op(SET, "segment.ms", "5")))
+                .isEqualTo("NONE");
+
+        replaceAll("retention.ms", "-1");
+        assertThat(cluster.topic("t").configs())
+                .containsEntry(name, on)
+                .containsEntry("retention.ms", "-1")
+                .doesNotContainKey("segment.ms");
+
+        assertThat(change(TOPIC, "t", op(SET, name, off))).isEqualTo("NONE");
+        replaceAll("retention.ms", "7");
+        assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "7"));
+    }
+
+    private void replaceAll(String name, String value) {
+        AlterConfigsRequest request =
+                new AlterConfigsRequest().setResources(List.of(replaced(TOPIC, "t", name, value)));
+        assertThat(cluster.connection(2)
+                        .answer(new AlterConfigsHandler(alterer), request)
+                        .responses())
+                .allMatch(each -> each.errorCode() == 0);
     }
 
     private static AlterConfigsRequest.AlterConfigsResource replaced(

@@ -6,6 +6,7 @@ import static org.assertj.core.groups.Tuple.tuple;
 import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
+import io.rowlock.broker.api.topics.AwaitedRestores;
 import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
@@ -43,7 +44,10 @@ class MetadataHandlerTest {
     private MetadataHandler handler(BrokerSettings settings) {
         TopicCreator creator = new TopicCreator(
                 cluster.store, (version, topics) -> awaitServed.apply(version), cluster.time, () -> null);
-        return new MetadataHandler(cluster::image, 1, new AutoTopicCreation(settings, creator, cluster.random));
+        return new MetadataHandler(
+                cluster::image,
+                1,
+                new AutoTopicCreation(settings, creator, cluster.random, new AwaitedRestores(cluster.time)));
     }
 
     private static MetadataRequest named(String... names) {

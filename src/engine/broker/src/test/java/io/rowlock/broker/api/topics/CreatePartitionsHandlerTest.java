@@ -7,6 +7,7 @@ import io.rowlock.broker.api.TestCluster;
 import io.rowlock.broker.api.TestCluster.Store.Line;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.NewPartitions;
+import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreatePartitionsRequest;
 import io.rowlock.protocol.message.CreatePartitionsRequest.CreatePartitionsAssignment;
@@ -35,7 +36,8 @@ class CreatePartitionsHandlerTest {
             (version, topics) -> awaitServed.apply(version),
             cluster.time,
             cluster.random,
-            () -> shortage));
+            () -> shortage,
+            () -> BrokerSettings.DEFAULTS));
 
     private static CreatePartitionsTopic wish(String topic, int count) {
         return new CreatePartitionsTopic().setName(topic).setCount(count).setAssignments(null);

@@ -1,8 +1,11 @@
 package io.rowlock.broker.coordinator.memory;
 
+import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.undo.SavedOffset;
+import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
@@ -11,6 +14,7 @@ import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupType;
 import io.rowlock.broker.coordinator.store.group.GroupWrite;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetCopy;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
@@ -27,6 +31,8 @@ import io.rowlock.broker.coordinator.store.transaction.TransactionStore;
 import io.rowlock.ports.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +80,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     private final Map<String, Map<OffsetKey, StoredOffset>> offsets = new HashMap<>();
     private final InMemoryTransactionStore transactions;
     private final InMemoryShareStateStore shares = new InMemoryShareStateStore(this);
+    private final InMemoryConsumerStore consumers = new InMemoryConsumerStore(this);
     private int slotCount = CoordinatorSlots.COUNT;
     private long lastEpoch;
     /** The floor at the previous call. A higher one shows a new timeline. */
@@ -89,7 +97,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     /** Copies this store and its metadata store. Running the result restores both. */
     public synchronized Runnable backUp() {
         followTimeline();
-        metadata.takeRestoredOffsets().forEach(this::storeRestored);
+        followTopics();
         Runnable restoreMetadata = metadata.backUp();
         InMemoryCoordinatorStore copy = new InMemoryCoordinatorStore(metadata, clock);
         copy.copyFrom(this);
@@ -110,6 +118,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         other.offsets.forEach((id, ofGroup) -> offsets.put(id, new HashMap<>(ofGroup)));
         transactions.copyFrom(other.transactions);
         shares.copyFrom(other.shares);
+        consumers.copyFrom(other.consumers);
         slotCount = other.slotCount;
         lastEpoch = other.lastEpoch;
         producerIdFloor = other.producerIdFloor;
@@ -125,6 +134,24 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
             transactions.onTimelineStarted();
         }
         producerIdFloor = floor;
+    }
+
+    /** Writes the offsets that PostgreSQL writes together with a change of their topic. */
+    private void followTopics() {
+        metadata.takeRestoredOffsets().forEach(this::storeRestored);
+        metadata.takeAddedPartitions()
+                .forEach((id, first) -> offsets.forEach((group, stored) -> stored.values().stream()
+                        .filter(each -> each.offset().topicId().equals(id.topicId())
+                                && each.offset().offset() >= 0)
+                        .max(Comparator.comparingLong(StoredOffset::committedAtNanos))
+                        .ifPresent(last -> storeOffset(
+                                new OffsetCommit(
+                                        new OffsetKey(group, id.topicId(), id.index()),
+                                        first,
+                                        -1,
+                                        LibraryOffsets.markOf(last.offset().metadata()),
+                                        null),
+                                last.committedAtNanos()))));
     }
 
     private void storeRestored(SavedOffset saved) {
@@ -144,6 +171,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     public synchronized Contents contents() {
+        followTopics();
         List<OffsetCommit> all = new ArrayList<>();
         for (String id : groups.keySet()) {
             offsets.getOrDefault(id, Map.of()).values().stream()
@@ -164,6 +192,28 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     @Override
     public InMemoryShareStateStore shares() {
         return shares;
+    }
+
+    @Override
+    public ConsumerStore consumers() {
+        return consumers;
+    }
+
+    Stream<StoredGroup> storedGroups() {
+        return groups.values().stream().map(Group::snapshot);
+    }
+
+    Collection<StoredOffset> offsetsOf(String groupId) {
+        return offsets.getOrDefault(groupId, Map.of()).values();
+    }
+
+    long committedAtMillis(StoredOffset offset) {
+        return wallMillisAtZero + TimeUnit.NANOSECONDS.toMillis(offset.committedAtNanos());
+    }
+
+    @Nullable
+    TopicInfo topic(UUID topicId) {
+        return metadata.storedTopic(topicId);
     }
 
     @Override
@@ -470,17 +520,24 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
     }
 
     private boolean hasExpired(Group group, StoredOffset stored, Duration nodesRetention) {
-        String topic = metadata.topicName(stored.offset().topicId());
+        TopicInfo topic = topic(stored.offset().topicId());
         if (topic == null) {
             return true;
         }
+        if (RetentionConsumers.of(topic.configs()).includes(group.snapshot().groupId())) {
+            return false;
+        }
         Duration retention = stored.retentionOr(nodesRetention);
+        if (!LibraryOffsets.markOf(stored.offset().metadata()).isEmpty()
+                && !hasElapsed(stored.committedAtNanos(), LibraryOffsets.RETENTION_MIN)) {
+            return false;
+        }
         StoredGroup snapshot = group.snapshot();
         Set<String> subscribed = snapshot.subscribedTopics();
         return hasElapsed(stored.committedAtNanos(), retention)
                 && (snapshot.isEmpty()
                         ? snapshot.protocolType() == null || hasElapsed(group.phaseSinceNanos(), retention)
-                        : snapshot.isStable() && subscribed != null && !subscribed.contains(topic));
+                        : snapshot.isStable() && subscribed != null && !subscribed.contains(topic.name()));
     }
 
     private boolean hasElapsed(long sinceNanos, Duration time) {
@@ -503,7 +560,7 @@ public final class InMemoryCoordinatorStore implements CoordinatorStore {
         try {
             synchronized (this) {
                 followTimeline();
-                metadata.takeRestoredOffsets().forEach(this::storeRestored);
+                followTopics();
                 return CompletableFuture.completedFuture(transaction.get());
             }
         } catch (RuntimeException e) {

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends a shard's operations to the store, with one statement in flight. Operations that arrive meanwhile are batched
  * by class into the next statements. An operation overtakes only operations of other keys. Confined to the owner.
+ *
+ * <p>Consumers that commit after each record would split into two halves that take turns, each waiting for the other's
+ * statement. After a batch of commits, the queue therefore waits for up to 2 ms, until as many have arrived again. Any
+ * other operation ends that wait.
  */
 public final class OperationQueue {
 

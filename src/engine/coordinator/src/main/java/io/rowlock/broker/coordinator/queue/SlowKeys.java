@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Tracks keys whose statements timed out, because their rows are locked or they are too large. Such a key is paused
  * for 10 times the duration of its attempt, so it takes at most a tenth of the shard's time. Its operations are not
  * batched until one of its writes succeeds. Confined to the owner.
+ *
+ * <p>If three keys in a row time out on their own, PostgreSQL itself is slow, and that counts as an outage.
  */
 final class SlowKeys {
 

@@ -1,5 +1,6 @@
 package io.rowlock.broker.coordinator.slot;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.coordinator.queue.OperationQueue;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.SlotGrant;
@@ -161,5 +162,11 @@ public abstract class CoordinatorShard<S> implements OperationQueue.Shard, SlotM
     @Override
     public final void onStoreFailure(Throwable failure) {
         manager.onStoreFailure(failure);
+    }
+
+    /** Any thread. */
+    public final void report(AlertSink alerts) {
+        queue().report(alerts);
+        manager.report(alerts);
     }
 }

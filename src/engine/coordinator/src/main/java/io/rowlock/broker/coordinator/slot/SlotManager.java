@@ -1,5 +1,6 @@
 package io.rowlock.broker.coordinator.slot;
 
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
 import io.rowlock.broker.coordinator.store.slot.CoordinatorSlots;
 import io.rowlock.broker.coordinator.store.slot.SlotGrant;
@@ -27,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * <p>It acquires the node's own slots at startup and again after each store failure. The new epochs fence any abandoned
  * statement, which could otherwise overwrite a later one. It also polls the slot holders and takes the slots that this
  * node should have. The shards have no statement in flight while they receive new grants.
+ *
+ * <p>A node reads the holders when a node joins or leaves, and after a notification of a changed slot. It polls only
+ * while a slot is unserved, a lease is overdue or the connection for notifications is down. A running node never
+ * releases a slot in advance, because the next coordinator may still be recovering its logs. That node takes the slot
+ * when it is ready.
  */
 public final class SlotManager {
 
@@ -76,7 +82,7 @@ public final class SlotManager {
     private long takenAtNanos;
     private boolean busy;
     private boolean acquireRequested;
-    /** During a roll call, the node has no lease but can take its slots again and again. */
+    /** A node that cannot renew its lease may still take its slots again and again. */
     private volatile boolean isolationLogged;
 
     private boolean pollRequested;
@@ -134,7 +140,7 @@ public final class SlotManager {
         if (!held.isEmpty() && nodes.isIsolated()) {
             LOG.log(
                     isolationLogged ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                    "Unloading all groups until PostgreSQL is reachable again, because other nodes may have taken them over");
+                    "Unloading all groups until this node has a lease again, because other nodes may have taken them over");
             isolationLogged = true;
             drop(new HashSet<>(held.keySet()));
             // A single node that held all slots had stopped polling.
@@ -409,5 +415,10 @@ public final class SlotManager {
                 then.run();
             }
         })));
+    }
+
+    /** Thread-safe. */
+    public void report(AlertSink alerts) {
+        client.report(alerts);
     }
 }

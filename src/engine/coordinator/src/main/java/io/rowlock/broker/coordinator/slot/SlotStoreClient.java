@@ -1,5 +1,7 @@
 package io.rowlock.broker.coordinator.slot;
 
+import io.rowlock.broker.alert.AlertKind;
+import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.OwnerExecutor;
@@ -100,5 +102,10 @@ final class SlotStoreClient {
     /** Thread-safe. */
     boolean isClosed() {
         return closed;
+    }
+
+    /** Thread-safe. */
+    void report(AlertSink alerts) {
+        alerts.reportLasting(AlertKind.COMMITS_FAILING, outage);
     }
 }

@@ -2,6 +2,7 @@ package io.rowlock.broker.coordinator.store;
 
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.StatementTimedOutException;
+import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.group.GroupStore;
 import io.rowlock.broker.coordinator.store.share.ShareStateStore;
 import io.rowlock.broker.coordinator.store.slot.SlotStore;
@@ -31,4 +32,7 @@ public interface CoordinatorStore extends SlotStore, GroupStore {
 
     /** The state of share-partitions. */
     ShareStateStore shares();
+
+    /** The progress of all kinds of groups, by topic. */
+    ConsumerStore consumers();
 }

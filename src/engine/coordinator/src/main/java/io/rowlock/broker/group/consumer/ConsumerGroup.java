@@ -37,7 +37,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine of a consumer group (KIP-848). During a migration, it also has members that use the classic protocol. */
+/**
+ * The state machine of a consumer group (KIP-848). During a migration, it also has members that use the classic
+ * protocol.
+ *
+ * <p>A member that has been sent an assignment, but still reports no partitions, must revoke those that it loses. If it
+ * keeps none, they move at once, as they always do in Kafka. Two members can then briefly own one partition.
+ */
 public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
 
     /** The heartbeat interval of a member that waits for partitions. Such heartbeats cause no SQL until they get one. */

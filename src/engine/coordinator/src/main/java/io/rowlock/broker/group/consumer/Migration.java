@@ -33,7 +33,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the state of a group with members between the classic and the consumer protocol. */
+/**
+ * Converts the state of a group with members between the classic and the consumer protocol.
+ *
+ * <p>The first member with the consumer protocol upgrades a classic group. A classic member holds its partitions by
+ * topic name, including those that this node's metadata lacks. A new partition or a re-created topic could otherwise
+ * get a second owner.
+ */
 final class Migration {
 
     /** Bounds the memory of partitions that only the members name. */

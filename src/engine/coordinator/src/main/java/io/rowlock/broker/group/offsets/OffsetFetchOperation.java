@@ -12,7 +12,12 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Reads committed offsets. It is queued in order with the group's commits, so it sees all earlier ones. */
+/**
+ * Reads committed offsets. It is queued in order with the group's commits, so it sees all earlier ones.
+ *
+ * <p>The group may have offsets for a topic that this node has not seen yet. An OffsetFetch that names topics then
+ * returns {@code COORDINATOR_LOAD_IN_PROGRESS}, because a consumer that received no offset would start elsewhere.
+ */
 public final class OffsetFetchOperation extends StoreOperation {
 
     private static final int OVERHEAD_BYTES = 200;

@@ -13,7 +13,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a group's heartbeat responses, and decides which of them creates the missing internal topics. */
+/**
+ * Builds a group's heartbeat responses, and decides which of them creates the missing internal topics.
+ *
+ * <p>The topics are requested once in each heartbeat interval, with that member's ACLs and quota. The response does not
+ * wait for them, and later responses report any error.
+ */
 final class HeartbeatResponder {
 
     /** The heartbeat interval of a member that waits for tasks. Such heartbeats cause no SQL until it gets one. */

@@ -6,6 +6,7 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionAppend;
 import io.rowlock.broker.partition.PartitionLookup;
 import io.rowlock.broker.partition.ReplicaManager;
+import io.rowlock.broker.partition.metrics.TopicWriter;
 import io.rowlock.broker.peer.PeerService;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ErrorCode;
@@ -42,6 +43,7 @@ public record DeadLetterAppendService(ReplicaManager partitions, Clock clock)
         long deadline = clock.monotonicNanos() + REPLICATION_TIMEOUT.toNanos();
         PartitionAppend append = new PartitionAppend(
                 partition, batch, PartitionAppend.ACKS_ALL, deadline, outcome -> result.complete(outcome.error()));
+        append.setWriter(TopicWriter.DEAD_LETTERS);
         partition.owner().append(List.of(append), Runnable::run);
         return result;
     }

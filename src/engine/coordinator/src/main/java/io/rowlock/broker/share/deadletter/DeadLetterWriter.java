@@ -39,7 +39,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Writes dead letters with {@code acks=all}. A repeated write can duplicate them. Thread-safe and non-blocking. */
+/**
+ * Writes dead letters with {@code acks=all}. A repeated write can duplicate them. Thread-safe and non-blocking.
+ *
+ * <p>A letter goes to the partition whose index is that of its original, modulo the partition count of the dead-letter
+ * topic.
+ */
 public final class DeadLetterWriter {
     /** The level of {@code share.version} at which every node serves DeadLetterAppend. */
     private static final int FEATURE_LEVEL = 2;

@@ -19,7 +19,11 @@ public final class InFlightRecords {
     /** The state to store, and the number to pass to {@link #onWritten} afterwards. */
     public record Snapshot(long number, ShareState state) {}
 
+    /** Offsets that no member has accepted, and that get no dead letter. Both ends are inclusive. */
+    public record Dropped(long firstOffset, long lastOffset, boolean deleted) {}
+
     private final OffsetRanges offsetRanges;
+    private final List<Dropped> dropped = new ArrayList<>();
 
     /** The numbers of the write that covers the latest change, of the latest snapshot, and of the latest durable one. */
     private long changed;
@@ -235,6 +239,9 @@ public final class InFlightRecords {
     }
 
     private void giveUp(OffsetRange offsetRange, DeliveryRules rules) {
+        if (!rules.deadLetters()) {
+            dropped.add(new Dropped(offsetRange.first, offsetRange.last, false));
+        }
         unlock(offsetRange, rules.deadLetters() ? RecordState.ARCHIVING : RecordState.ARCHIVED);
     }
 
@@ -246,11 +253,20 @@ public final class InFlightRecords {
     /** Archives the available records before the log start offset. Acquired ones can still be acknowledged. */
     public void skipTo(long logStartOffset) {
         if (offsetRanges.start() < logStartOffset) {
-            if (offsetRanges.skip(offsetRanges.start(), logStartOffset - 1)) {
+            long first = offsetRanges.start();
+            if (offsetRanges.skip(first, logStartOffset - 1)) {
+                dropped.add(new Dropped(first, logStartOffset - 1, true));
                 markChanged();
             }
             offsetRanges.normalize(written);
         }
+    }
+
+    /** Returns what has been dropped since the last call. */
+    public List<Dropped> takeDropped() {
+        List<Dropped> taken = List.copyOf(dropped);
+        dropped.clear();
+        return taken;
     }
 
     /** Returns the first records that wait for a dead letter, in offset order. */

@@ -11,7 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongPredicate;
 
-/** Writes markers to the partitions that this node leads. Thread-safe. */
+/**
+ * Writes markers to the partitions that this node leads. Thread-safe.
+ *
+ * <p>In protocol V1 the producer epoch does not change, so a delayed marker could end the next transaction. The
+ * partition therefore rejects a marker if it has verified a later transaction number, or if a later coordinator has
+ * written a marker. It also rejects a marker for an earlier leader epoch, because a new leader does not know the
+ * numbers.
+ */
 public final class LeaderMarkers {
 
     /** How long one attempt waits for replication. */

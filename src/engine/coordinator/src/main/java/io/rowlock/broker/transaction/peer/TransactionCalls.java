@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends verifications and markers to any node, including this one. Calls to one node share requests but complete
  * independently, because each result returns in a request of the other node. Thread-safe.
+ *
+ * <p>The response to a request only confirms its receipt, so a slow partition delays no other transaction.
  */
 public final class TransactionCalls implements MarkerSender.Transport {
 

@@ -15,7 +15,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Aborts the open transactions whose partition the store does not list for their producer. Thread-safe. */
+/**
+ * Aborts the open transactions whose partition the store does not list for their producer. Thread-safe.
+ *
+ * <p>The transaction may end after the query, so the marker applies only while the same first offset is open. The
+ * partition itself closes two more races. It aborts the hanging records before it appends the first batch of a later
+ * producer epoch, whose commit would include them. It also rejects a verification whose coordinator epoch is below that
+ * of the last marker, because a replaced coordinator may have verified the batch from memory.
+ */
 final class HangingTransactions {
 
     private final TransactionStore store;

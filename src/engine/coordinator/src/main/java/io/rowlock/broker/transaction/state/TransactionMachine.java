@@ -15,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The rules for one transactional id, as a pure function. Errors are those of the newest API versions.
  *
+ * <p>A timeout and InitProducerId bump the producer epoch, and so does each EndTxn in protocol V2. The state keeps the
+ * previous epoch until the next transaction begins, so that the producer can retry. A new producer clears it, which
+ * fences the old one. A bump from epoch 32,766 takes a new producer id, and its markers carry the old id with epoch
+ * 32,767.
+ *
  * @param nowMs the wall-clock time, which is only recorded
  * @param slotEpoch the epoch of the id's slot
  * @param newProducerId an unused producer id, or -1 until a transition has asked for one

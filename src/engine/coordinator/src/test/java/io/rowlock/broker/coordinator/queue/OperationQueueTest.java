@@ -90,7 +90,7 @@ class OperationQueueTest implements OperationQueue.Shard {
 
     private List<String> problems() {
         List<String> messages = new ArrayList<>();
-        queue.report((kind, topic, message) -> messages.add(message));
+        queue.report((kind, topic, message, details) -> messages.add(message));
         return messages;
     }
 

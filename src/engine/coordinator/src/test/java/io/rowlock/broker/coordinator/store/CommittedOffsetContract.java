@@ -7,10 +7,12 @@ import static io.rowlock.broker.coordinator.store.GroupStoreFixture.member;
 import static io.rowlock.broker.coordinator.store.GroupStoreFixture.stable;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.coordinator.store.group.CommittedOffset;
 import io.rowlock.broker.coordinator.store.group.CommittedOffsetQuery;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupStore;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.OffsetPage;
@@ -248,5 +250,27 @@ public interface CommittedOffsetContract extends GroupStoreFixture {
         assertThat(lost(groups().commitOffsets(held, List.of(same)))).contains(CoordinatorSlots.of("g"));
         Wait.result(groups().commitOffsets(held(), List.of(same)));
         assertThat(offsetsOf("g")).containsExactly(committed(topic, 0, 7));
+    }
+
+    @Test
+    default void anAddedPartitionGetsAnOffsetForEachGroupOfItsTopic() {
+        UUID topic = topic("t");
+        UUID other = topic("other");
+        Wait.result(groups().commitOffsets(
+                        held(),
+                        List.of(
+                                commit("stock", topic, 0, 5),
+                                commit("elsewhere", other, 0, 5),
+                                new OffsetCommit(new OffsetKey("sql", topic, 0), 5, 0, LibraryOffsets.SQL, null))));
+
+        Wait.result(metadata()
+                .addPartitions(List.of(
+                        new NewPartitions(topic, 1, List.of(List.of(1))).withOffsets(),
+                        new NewPartitions(other, 1, List.of(List.of(1))))));
+
+        assertThat(offsetsOf("stock"))
+                .containsExactlyInAnyOrder(committed(topic, 0, 5), new CommittedOffset(topic, 1, 0, -1, ""));
+        assertThat(offsetsOf("sql")).contains(new CommittedOffset(topic, 1, 0, -1, LibraryOffsets.SQL));
+        assertThat(offsetsOf("elsewhere")).hasSize(1);
     }
 }

@@ -14,6 +14,7 @@ import io.rowlock.broker.coordinator.store.group.EpochGroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.EpochGroupWrite;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.broker.coordinator.store.group.GroupType;
+import io.rowlock.broker.coordinator.store.group.LibraryOffsets;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.group.StoredGroup;
@@ -203,5 +204,19 @@ public interface GroupExpiryContract extends GroupStoreFixture {
 
     private static OffsetCommit keptFor(String group, UUID topic, int partition, Duration retention) {
         return new OffsetCommit(new OffsetKey(group, topic, partition), 1, -1, "", retention);
+    }
+
+    @Test
+    default void offsetsOfTheLibrariesExpireAfterAYear() {
+        Map<Integer, Long> held = held();
+        Wait.result(groups().commitOffsets(
+                        held,
+                        List.of(new OffsetCommit(new OffsetKey("g", topic("t"), 0), 5, 0, LibraryOffsets.KEEP, null))));
+
+        elapse(LibraryOffsets.RETENTION_MIN.minusDays(1));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).isEmpty();
+
+        elapse(Duration.ofDays(2));
+        assertThat(Wait.result(groups().expireOffsets(held, RETENTION))).containsExactly("g");
     }
 }

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.RetentionConsumers;
 import io.rowlock.broker.config.SchemaConfigs;
 import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.TieringRules;
@@ -31,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The settings that a linked topic takes from its source.
@@ -69,7 +71,8 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
                             all.put(
                                     result.resourceName(),
                                     of(result, defaults, local)
-                                            .validatedIfPossible(features)
+                                            .onlyWith(Feature.SCHEMA_VALIDATION, SchemaConfigs::contains, features)
+                                            .onlyWith(Feature.CONSUMERS, RetentionConsumers::isSetting, features)
                                             .protectedIfPossible(features)
                                             .tieredIfPossible(local, features));
                         } catch (InvalidSettingException | LinkException e) {
@@ -129,14 +132,12 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
         }
     }
 
-    /** Removes the settings for schema validation unless all nodes know them. */
-    private CopiedSettings validatedIfPossible(FeatureLevels features) {
-        if (!features.isEnabled(Feature.SCHEMA_VALIDATION)) {
-            for (String name :
-                    values.keySet().stream().filter(SchemaConfigs::contains).toList()) {
+    /** Removes the settings of a feature unless all nodes know them. */
+    private CopiedSettings onlyWith(Feature feature, Predicate<String> settings, FeatureLevels features) {
+        if (!features.isEnabled(feature)) {
+            for (String name : values.keySet().stream().filter(settings).toList()) {
                 values.remove(name);
-                omitted.add(name + " is not copied, because the feature " + Feature.SCHEMA_VALIDATION.featureName()
-                        + " is off");
+                omitted.add(name + " is not copied, because the feature " + feature.featureName() + " is off");
             }
         }
         return this;

@@ -3,6 +3,7 @@ package io.rowlock.broker.link.control;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.loss.SkippedRecords;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
+import io.rowlock.broker.cluster.store.RollCallException;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceGroups;
 import io.rowlock.broker.link.source.SourcePartition;
@@ -77,7 +78,7 @@ final class Findings {
     static String cause(Throwable failure) {
         Throwable cause = Stages.cause(failure);
         if (cause instanceof MetadataUnavailableException) {
-            return "PostgreSQL is unavailable: " + cause.getMessage();
+            return (cause instanceof RollCallException ? "" : "PostgreSQL is unavailable: ") + cause.getMessage();
         }
         if (!(cause instanceof LinkException)) {
             LOG.log(System.Logger.Level.ERROR, "A task of a link failed. This is a bug; please report it.", cause);

@@ -138,7 +138,7 @@ public final class LinkCoordinator {
 
     /** Serves LinkOffsets. */
     public CompletionStage<LinkOffsetsResponse> storeOffsets(LinkOffsetsRequest request) {
-        return OffsetWriter.store(node, request);
+        return new OffsetReceiver(node).store(request);
     }
 
     public synchronized void read(MetricSink sink) {
@@ -157,6 +157,10 @@ public final class LinkCoordinator {
             session.hiddenGroups()
                     .forEach(each -> alerts.report(
                             AlertKind.RISKY_SETTING, "", "In the link " + name + ", " + each.message() + "."));
+            if (session.hasLongPause()) {
+                alerts.report(
+                        AlertKind.LINK_DELAYED, "", "The link " + name + " is paused, and copies no group offsets.");
+            }
             LinkDefinition link = LinkDefinition.in(node.image()).get(name);
             if (link != null && !node.ports().keys().protects(link)) {
                 alerts.report(

@@ -41,6 +41,7 @@ final class LinkSession {
 
     private static final Duration STATUS_INTERVAL = Duration.ofSeconds(2);
     private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration LONG_PAUSE = Duration.ofMinutes(1);
 
     private final LinkEnvironment node;
     private final String name;
@@ -52,6 +53,7 @@ final class LinkSession {
     private final PeriodicTask passLoop;
     private final PeriodicTask statusLoop;
     private volatile long passBeganNanos;
+    private volatile long unpausedAtNanos;
 
     private volatile List<LinkFinding> findings = List.of();
 
@@ -70,6 +72,7 @@ final class LinkSession {
     LinkSession(LinkEnvironment node, String name) {
         this.node = node;
         this.name = name;
+        this.unpausedAtNanos = node.clock().monotonicNanos();
         this.lasting = new LastingFindings(node, name);
         this.passes = new OutageLogger(node.clock(), LOG, "Reading the source of link " + name);
         this.reports = new OutageLogger(node.clock(), LOG, "Storing the status of link " + name);
@@ -196,6 +199,15 @@ final class LinkSession {
         return failure == null;
     }
 
+    /** Whether a pause lasts, and the lag does not show it. Groups keep committing in a source that receives no records. */
+    boolean hasLongPause() {
+        DescribedLink last = status;
+        return last != null
+                && last.state().equals(LinkDefinition.Mode.PAUSED.label())
+                && last.lagMs() < LONG_PAUSE.toMillis()
+                && node.clock().monotonicNanos() - unpausedAtNanos > LONG_PAUSE.toNanos();
+    }
+
     /** Says which groups, or settings of groups, the link cannot see. */
     Stream<LinkFinding> hiddenGroups() {
         return findings.stream().filter(Findings::isAboutHiddenGroups);
@@ -248,6 +260,9 @@ final class LinkSession {
         current.addAll(Findings.ofSkippedRecords(node.image(), name));
         DescribedLink described =
                 new LinkStatus(link, progress, lags, node.clock().wallMillis()).describe(topics, current, copied);
+        if (link.mode() != LinkDefinition.Mode.PAUSED) {
+            unpausedAtNanos = node.clock().monotonicNanos();
+        }
         status = described;
         stopped = topics.stream()
                 .flatMap(topic -> Findings.ofStoppedPartition(topic, progress).stream())

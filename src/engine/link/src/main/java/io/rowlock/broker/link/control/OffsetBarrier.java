@@ -54,10 +54,10 @@ record OffsetBarrier(long readAtMillis, List<CopiedGroup> groups, List<LocalTopi
                             .setOffset(each.offset())
                             .setMetadata(each.metadata()));
                 } else if (end != null) {
-                    findings.accept(Findings.note(
+                    findings.accept(Findings.uncopied(
                             Findings.group(group),
                             "its offset " + each.offset() + " is not copied, because " + each.partition()
-                                    + " ends before it"));
+                                    + " ends before it. Reset or delete that offset in the source"));
                 }
             }
             offsets.sort(Comparator.comparing(CopiedOffset::topicId).thenComparingInt(CopiedOffset::index));

@@ -14,6 +14,7 @@ import io.rowlock.protocol.message.LinkOffsetsResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +22,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +36,14 @@ final class OffsetWriter {
     /** Unchanged offsets are written again, so that they do not expire here while the source keeps them. */
     private static final long REFRESH_MILLIS = Duration.ofHours(1).toMillis();
 
+    /** Offsets can be deleted or changed here while the source is idle. Each write repeats the oldest groups beyond this age, as many as fit one request. */
+    private static final long RECHECK_MILLIS = Duration.ofSeconds(20).toMillis();
+
     /** Their groups are in use here, or cannot exist here. A retry would change nothing. */
     private static final Set<ErrorCode> FINAL =
             Set.of(ErrorCode.NON_EMPTY_GROUP, ErrorCode.GROUP_ID_NOT_FOUND, ErrorCode.INVALID_GROUP_ID);
+
+    private record Written(CopiedGroup group, long readAtMillis, ErrorCode error) {}
 
     private final LinkEnvironment node;
     private final GrowingTimeout timeout;
@@ -45,22 +51,15 @@ final class OffsetWriter {
     /** The groups that have committed in the source since their offsets were last stored here. */
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
 
-    private final Set<String> conflicts = new ConcurrentSkipListSet<>();
+    private final Map<String, ErrorCode> conflicts = new ConcurrentSkipListMap<>();
     private @Nullable Set<CopiedGroup> previous;
-    private final Map<String, CopiedGroup> written = new ConcurrentHashMap<>();
+    private final Map<String, Written> written = new ConcurrentHashMap<>();
     private long refreshedAtMillis;
     private long timeline;
 
     OffsetWriter(LinkEnvironment node) {
         this.node = node;
         this.timeout = new GrowingTimeout(node.clock());
-    }
-
-    /** Serves LinkOffsets. */
-    static CompletionStage<LinkOffsetsResponse> store(LinkEnvironment node, LinkOffsetsRequest request) {
-        return Stages.forEach(request.groups(), group -> node.groups().copyOffsets(group, request.readAtMs()))
-                .thenApply(errors -> new LinkOffsetsResponse()
-                        .setErrorCodes(errors.stream().map(ErrorCode::code).toList()));
     }
 
     /**
@@ -76,10 +75,17 @@ final class OffsetWriter {
             timeline = floor;
         }
         noteChanges(groups);
-        conflicts.forEach(written::remove);
+        conflicts.keySet().forEach(written::remove);
+        written.values().stream()
+                .filter(each -> readAtMillis - each.readAtMillis() > RECHECK_MILLIS)
+                .sorted(Comparator.comparingLong(Written::readAtMillis))
+                .limit(GROUPS_PER_REQUEST)
+                .toList()
+                .forEach(each -> written.remove(each.group().groupId()));
         Map<Integer, List<CopiedGroup>> byNode = new TreeMap<>();
         for (CopiedGroup group : groups) {
-            if (!group.equals(written.get(group.groupId()))) {
+            Written last = written.get(group.groupId());
+            if (last == null || !group.equals(last.group())) {
                 written.remove(group.groupId());
                 byNode.computeIfAbsent(node.groups().coordinatorNodeId(group.groupId()), id -> new ArrayList<>())
                         .add(group);
@@ -105,9 +111,12 @@ final class OffsetWriter {
                 .handle((response, failure) -> {
                     for (int i = 0; i < chunk.size(); i++) {
                         if (failure == null) {
+                            CopiedGroup group = chunk.get(i);
+                            ErrorCode error =
+                                    ErrorCode.forCode(response.errorCodes().get(i));
                             onResult(
-                                    chunk.get(i),
-                                    ErrorCode.forCode(response.errorCodes().get(i)),
+                                    new Written(group, readAtMillis, error),
+                                    response.divergedGroups().contains(group.groupId()),
                                     findings);
                         } else {
                             findings.add(unwritten(chunk.get(i), LinkException.describe(failure)));
@@ -119,38 +128,52 @@ final class OffsetWriter {
                         done -> send(coordinator, groups.subList(chunk.size(), groups.size()), readAtMillis, findings));
     }
 
-    private void onResult(CopiedGroup group, ErrorCode error, List<LinkFinding> findings) {
+    private void onResult(Written result, boolean diverged, List<LinkFinding> findings) {
+        String groupId = result.group().groupId();
+        ErrorCode error = result.error();
         if (error != ErrorCode.NONE && !FINAL.contains(error)) {
-            findings.add(unwritten(group, error.toString()));
+            findings.add(unwritten(result.group(), error.toString()));
             return;
         }
-        written.put(group.groupId(), group);
+        written.put(groupId, result);
+        conflicts.remove(groupId);
         if (error == ErrorCode.NONE) {
-            changed.remove(group.groupId());
-            conflicts.remove(group.groupId());
+            changed.remove(groupId);
+        } else if (error != ErrorCode.NON_EMPTY_GROUP || diverged || changed.contains(groupId)) {
+            conflicts.put(groupId, error);
         } else {
-            if (changed.contains(group.groupId())) {
-                conflicts.add(group.groupId());
-            }
             findings.add(Findings.note(
-                    Findings.group(group.groupId()),
-                    error == ErrorCode.INVALID_GROUP_ID
-                            ? "its offsets are not copied, because its name is too long"
-                            : "its offsets are not copied, because it is in use in this cluster"));
+                    Findings.group(groupId), "its offsets are not copied, because it is in use in this cluster"));
         }
+    }
+
+    /** The number of groups of the last write whose offsets are stored. */
+    int storedGroups() {
+        return (int) written.values().stream()
+                .filter(each -> each.error() == ErrorCode.NONE)
+                .count();
     }
 
     private static LinkFinding unwritten(CopiedGroup group, String cause) {
         return Findings.blocking(Findings.group(group.groupId()), "its offsets cannot be stored here now: " + cause);
     }
 
-    /** The groups that have committed in the source while their offsets are rejected here. A group that has moved is no problem. */
+    /** The groups whose offsets are rejected here. A group that has moved is no problem. */
     Stream<LinkFinding> conflicts() {
-        return conflicts.stream()
-                .map(
-                        each -> Findings.uncopied(
-                                Findings.group(each),
-                                "it has committed in the source, but its offsets are not copied, because it was used here too. Stop it and delete it here, or select other groups"));
+        return conflicts.entrySet().stream()
+                .map(each -> Findings.uncopied(
+                        Findings.group(each.getKey()),
+                        "its offsets are not copied, because " + explain(each.getValue())));
+    }
+
+    private static String explain(ErrorCode rejection) {
+        return switch (rejection) {
+            case INVALID_GROUP_ID -> "its name is too long. Select other groups";
+            case GROUP_ID_NOT_FOUND ->
+                "a group of another type has its name here. Delete that group, or select other groups";
+            default ->
+                "it was used here too. To follow the source, stop it and delete it here. If it has moved here, delete it in the source, or select other groups";
+        };
     }
 
     private void noteChanges(List<CopiedGroup> groups) {
@@ -158,8 +181,10 @@ final class OffsetWriter {
         groups.stream()
                 .filter(group -> before != null && !before.contains(group))
                 .forEach(group -> changed.add(group.groupId()));
-        changed.retainAll(groups.stream().map(CopiedGroup::groupId).collect(Collectors.toSet()));
-        conflicts.retainAll(changed);
+        Set<String> ids = groups.stream().map(CopiedGroup::groupId).collect(Collectors.toSet());
+        changed.retainAll(ids);
+        conflicts.keySet().retainAll(ids);
+        written.keySet().retainAll(ids);
         previous = Set.copyOf(groups);
     }
 }

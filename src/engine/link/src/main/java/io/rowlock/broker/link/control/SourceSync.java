@@ -35,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Brings everything of one link except its records up to date: topics, settings, ACLs, schemas and group offsets. It belongs to one
  * version of the link's definition. One pass may run at a time.
+ *
+ * <p>Copied offsets have no leader epochs, because those of the source mean nothing in this cluster. The start offsets
+ * of share groups pass the same barrier as committed offsets.
  */
 final class SourceSync {
 
@@ -51,6 +54,10 @@ final class SourceSync {
     private final OffsetWriter writer;
 
     private @Nullable OffsetBarrier pending;
+
+    /** The offsets that the last barrier has left out. A barrier can outlast several passes. */
+    private List<LinkFinding> omitted = List.of();
+
     private volatile Copied copied = new Copied(0, -1);
 
     /** The last offsets that were stored for all groups. */
@@ -130,8 +137,9 @@ final class SourceSync {
                     .thenCompose(source -> copyMetadata(source, false)
                             .thenCompose(protectedHere -> syncTopics(source, protectedHere))
                             .thenCompose(synced -> afterTopics(source, synced)))
-                    .thenApply(done ->
-                            Stream.concat(findings.stream(), writer.conflicts()).toList());
+                    .thenApply(done -> Stream.of(findings.stream(), omitted.stream(), writer.conflicts())
+                            .flatMap(each -> each)
+                            .toList());
         }
 
         private CompletionStage<Boolean> syncTopics(SourceTopics source, boolean hasRights) {
@@ -197,7 +205,8 @@ final class SourceSync {
                             return unfinished("their offsets wait until the link copies all partitions of "
                                     + incomplete.get() + ", or excludes it");
                         }
-                        OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends, findings::add);
+                        omitted = new ArrayList<>();
+                        OffsetBarrier barrier = OffsetBarrier.of(reading, offsetsReadAt, covered, ends, omitted::add);
                         barrier.groups().stream()
                                 .filter(group -> last && reading.withMembers().contains(group.groupId()))
                                 .forEach(
@@ -299,7 +308,7 @@ final class SourceSync {
             return writer.write(released, barrier.readAtMillis(), last).thenAccept(unwritten -> {
                 findings.addAll(unwritten);
                 if (unwritten.stream().noneMatch(LinkFinding::blocking)) {
-                    copied = new Copied(released.size(), barrier.readAtMillis());
+                    copied = new Copied(writer.storedGroups(), barrier.readAtMillis());
                 }
             });
         }

@@ -200,10 +200,11 @@ public final class LinkedPartitions {
         Loss loss = new Loss(
                 "the failover of link " + link.link(),
                 partition.key().topic(),
+                List.of(partition.key().index()),
                 "Transactions in partition " + partition + " are aborted from offset " + first
                         + " on. They may be committed in the source, and in other partitions. Their producers are "
                         + ids(producers) + ".");
-        return Loss.in(environment.image()).contains(loss)
+        return environment.image().entries().get(Loss.STORED).containsKey(loss.id())
                 ? CompletableFuture.completedFuture(null)
                 : environment.metadata().updateEntries(entries -> Loss.report(entries, List.of(loss)));
     }

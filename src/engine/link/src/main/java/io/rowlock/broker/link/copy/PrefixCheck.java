@@ -9,7 +9,14 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Decides from the source's responses whether a local log is a prefix of the source leader's. Confined to the link's executor. */
+/**
+ * Decides from the source's responses whether a local log is a prefix of the source leader's. Confined to the link's
+ * executor.
+ *
+ * <p>Without the epoch, the check compares the last batch by its offsets and its checksum. If compaction or an erasure
+ * has rewritten either batch, its producer, sequence and timestamp replace the checksum. A missing batch stops the
+ * partition after 30 s, and one that compaction has removed stops it at once.
+ */
 final class PrefixCheck {
 
     /** What the copy does next. */

@@ -38,8 +38,6 @@ public record BackupState(
     /** {@code [latest] -> [manifest, timeline, recoverable at, bytes, location, problem, cursor, damaged partitions...]}. */
     public static final EntryKind<BackupState> STORED = new EntryKind<>("backup", rows -> decode(rows.get(KEY)));
 
-    private static final int PROBLEM_LENGTH_MAX = 1_000;
-
     public BackupState(
             ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
         this(manifest, timeline, recoverableAtMillis, bytes, location, problem, AuditState.NONE);
@@ -82,10 +80,8 @@ public record BackupState(
         return manifest.number() > 0;
     }
 
-    public BackupState withProblem(String where, String text) {
-        String shown =
-                text.substring(0, Math.min(text.length(), PROBLEM_LENGTH_MAX)).replace('\0', ' ');
-        return new BackupState(manifest, timeline, recoverableAtMillis, bytes, where, shown, audit);
+    BackupState withProblem(String where, String text) {
+        return new BackupState(manifest, timeline, recoverableAtMillis, bytes, where, text, audit);
     }
 
     /** The value of the entry. */

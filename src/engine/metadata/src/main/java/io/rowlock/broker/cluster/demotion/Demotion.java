@@ -29,10 +29,12 @@ public record Demotion(Cause cause, int count, boolean active) {
 
     private static final int COPIES_MIN = 2;
     private static final int DOUBLINGS_MAX = 5;
+    private static final Duration FULL_DISK_LAG_MAX = Duration.ofSeconds(2);
 
     /** The names are stored. A cause replaces an earlier one of this list. */
     public enum Cause {
         SLOW_DISK("its disk was far slower than those of its peers"),
+        FULL_DISK("its disk was full"),
         HUNG_DISK("its disk stopped responding"),
         RESTARTS("it kept restarting");
 
@@ -88,6 +90,11 @@ public record Demotion(Cause cause, int count, boolean active) {
     public static boolean isHealthy(MetadataImage image, int node) {
         NodeInfo info = image.node(node);
         return info != null && info.isActive() && !isDemoted(image, node);
+    }
+
+    /** How long a leader waits for a follower. One with a full disk will not catch up. */
+    public static long lagNanosMax(@Nullable Cause cause, long configuredNanos) {
+        return cause == Cause.FULL_DISK ? Math.min(configuredNanos, FULL_DISK_LAG_MAX.toNanos()) : configuredNanos;
     }
 
     /** The ISR size below which a partition needs its demoted replicas. */

@@ -99,7 +99,8 @@ final class SelfFencingCheck {
                 }
             }
         }
-        return hasPeers && !anyConfirms ? Status.UNKNOWN : Status.MEMBER;
+        // During a roll call, the store still has this registration, and no peer can fence it.
+        return hasPeers && !anyConfirms && !membership.isInRollCall() ? Status.UNKNOWN : Status.MEMBER;
     }
 
     private long expiredAtNanos(long nowNanos) {

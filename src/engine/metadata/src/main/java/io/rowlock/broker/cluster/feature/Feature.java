@@ -55,7 +55,16 @@ public enum Feature {
      * and links that encrypt credentials, copy share groups and take over
      * tiered topics. Release 18d862f0 would store a share group's offsets as a consumer group's, and send encrypted passwords to a source.
      */
-    RECOVERY("rowlock.recovery.version", 1);
+    RECOVERY("rowlock.recovery.version", 1),
+    /** Level 1 lets a re-created topic continue its offsets, and a deleted one await its restore. Release 960139fc would start each log at offset 0. */
+    CONTINUED_TOPICS("rowlock.continued.topic.version", 1),
+
+    /** Level 1 demotes a node whose disk is full. Release 960139fc cannot read that cause. */
+    FULL_DISKS("rowlock.full.disk.version", 1),
+    /** Level 1 stores the topics of the backup's problems. After lost commits, release 960139fc would compare that entry like an ACL. */
+    BACKUP_PROBLEMS("rowlock.backup.problem.version", 1),
+    /** Level 1 allows {@code retention.consumers}, and measures consumers with the peer API InspectOffsets. */
+    CONSUMERS("rowlock.consumer.version", 1);
 
     private final String featureName;
     private final int maxLevel;

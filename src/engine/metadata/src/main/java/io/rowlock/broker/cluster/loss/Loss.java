@@ -7,6 +7,9 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,17 +20,25 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Records or progress that are gone for good. The cluster works again afterwards, so a loss is stored until an operator acknowledges it.
  *
  * @param origin what has noticed it, such as "link dr"
- * @param topic empty if it concerns no single topic
+ * @param topic empty if it concerns no single topic. Only a user who may describe it sees the loss, so the message names no other
+ * @param partitions in ascending order. Empty if they are not recorded, as by release 960139fc
+ * @param message only its start is stored
+ * @param affected not part of the id. Release 960139fc ignores them
  */
-public record Loss(String origin, String topic, String message) {
+public record Loss(
+        String origin, String topic, List<Integer> partitions, String message, List<AffectedNames> affected) {
 
-    /** By id: {@code [id] -> [origin, topic, message]}. */
+    /** The origin of the losses of unclean elections, and of those after lost commits. */
+    public static final String ELECTION = "an election";
+
+    /** By id: {@code [id] -> [origin, topic, message, partitions as bits in Base64, affected names...]}. */
     public static final EntryKind<SortedMap<String, Loss>> STORED = new EntryKind<>("loss", Loss::decode);
 
     static final int STORED_MAX = 1_000;
@@ -38,13 +49,44 @@ public record Loss(String origin, String topic, String message) {
             new Loss("cluster", "", "There are more than " + STORED_MAX + " losses. The nodes' logs have the others.");
 
     public Loss {
-        message = message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX))
+        partitions = partitions.stream().sorted().toList();
+        affected = affected.stream().filter(each -> each.total() > 0).toList();
+    }
+
+    public Loss(String origin, String topic, List<Integer> partitions, String message) {
+        this(origin, topic, partitions, message, List.of());
+    }
+
+    public Loss(String origin, String topic, String message) {
+        this(origin, topic, List.of(), message);
+    }
+
+    private String storedMessage() {
+        return message.substring(0, Math.min(message.length(), MESSAGE_LENGTH_MAX))
                 .replace('\0', ' ');
     }
 
-    /** Derived from the content, so that a repeated report adds nothing. */
+    /** The message, with the partitions that its stored start may lack. */
+    public String describe() {
+        return message.length() < MESSAGE_LENGTH_MAX || partitions.isEmpty()
+                ? message
+                : message + "... All partitions: " + partitions;
+    }
+
+    /** Like {@link #describe()}, with the affected topics and groups that a user may describe. */
+    public String describe(Predicate<String> topics, Predicate<String> groups) {
+        return describe() + describeAffected(topics, groups);
+    }
+
+    private String describeAffected(Predicate<String> topics, Predicate<String> groups) {
+        return affected.stream()
+                .map(each -> each.describe(each.kind() == AffectedNames.Kind.TOPIC ? topics : groups))
+                .collect(Collectors.joining());
+    }
+
+    /** Derived from the content, so that a repeated report adds nothing. Release 960139fc computes it too. */
     public String id() {
-        return UUID.nameUUIDFromBytes((origin + "\n" + topic + "\n" + message).getBytes(UTF_8))
+        return UUID.nameUUIDFromBytes((origin + "\n" + topic + "\n" + storedMessage()).getBytes(UTF_8))
                 .toString()
                 .substring(24);
     }
@@ -55,7 +97,11 @@ public record Loss(String origin, String topic, String message) {
 
     /** Logs the losses, and stores them if all nodes know this kind of entry. */
     public static void report(EntryEditor entries, Collection<Loss> losses) {
-        losses.forEach(loss -> LOG.log(System.Logger.Level.WARNING, "Loss in {0}: {1}", loss.origin, loss.message));
+        losses.forEach(loss -> LOG.log(
+                System.Logger.Level.WARNING,
+                "Loss in {0}: {1}",
+                loss.origin,
+                loss.message + loss.describeAffected(any -> true, any -> true)));
         if (!losses.isEmpty() && entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.RECOVERY)) {
             store(entries, losses);
         }
@@ -67,7 +113,7 @@ public record Loss(String origin, String topic, String message) {
         Map<List<String>, List<String>> rows = new HashMap<>();
         for (Loss loss : losses) {
             Loss kept = ids.add(loss.id()) && ids.size() > STORED_MAX ? OVERFLOW : loss;
-            rows.put(List.of(kept.id()), List.of(kept.origin, kept.topic, kept.message));
+            rows.put(List.of(kept.id()), kept.encode());
         }
         entries.update(STORED, rows, Set.of());
     }
@@ -79,7 +125,30 @@ public record Loss(String origin, String topic, String message) {
 
     private static SortedMap<String, Loss> decode(Map<List<String>, List<String>> rows) {
         SortedMap<String, Loss> losses = new TreeMap<>();
-        rows.forEach((key, value) -> losses.put(key.get(0), new Loss(value.get(0), value.get(1), value.get(2))));
+        rows.forEach((key, value) -> losses.put(
+                key.get(0),
+                new Loss(
+                        value.get(0),
+                        value.get(1),
+                        value.size() > 3 ? partitionsOf(value.get(3)) : List.of(),
+                        value.get(2),
+                        AffectedNames.decode(value, 4))));
         return Collections.unmodifiableSortedMap(losses);
+    }
+
+    private List<String> encode() {
+        List<String> fields = new ArrayList<>(List.of(origin, topic, storedMessage(), partitionBits()));
+        affected.forEach(each -> each.encode(fields));
+        return List.copyOf(fields);
+    }
+
+    private String partitionBits() {
+        BitSet bits = new BitSet();
+        partitions.forEach(bits::set);
+        return Base64.getEncoder().encodeToString(bits.toByteArray());
+    }
+
+    private static List<Integer> partitionsOf(String bits) {
+        return BitSet.valueOf(Base64.getDecoder().decode(bits)).stream().boxed().toList();
     }
 }

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.RollCallException;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.ports.Clock;
@@ -285,6 +286,13 @@ public final class Membership {
         return current().lease().state();
     }
 
+    /** Whether the latest renewal has reached the store, and did not count because of a roll call. */
+    public boolean isInRollCall() {
+        Registration latest = latestRegistration;
+        Throwable failure = latest == null ? null : latest.lease().lastFailure();
+        return failure != null && Stages.cause(failure) instanceof RollCallException;
+    }
+
     /** Describes when and why the lease expired; null unless it has expired. */
     public @Nullable String describeExpiry() {
         Registration latest = latestRegistration;
@@ -295,7 +303,8 @@ public final class Membership {
         return "The lease of node " + node.nodeId() + " expired "
                 + Duration.ofNanos(clock.monotonicNanos() - expired.sinceNanos())
                         .toSeconds()
-                + " s ago, so offset commits, elections and topic changes wait. Cause: "
+                + " s ago, so " + (isInRollCall() ? "" : "offset commits, ")
+                + "elections and topic changes wait. Cause: "
                 + (failure == null ? "no response to the renewal" : OutageLogger.reason(failure));
     }
 

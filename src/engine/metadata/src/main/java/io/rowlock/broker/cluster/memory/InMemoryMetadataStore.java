@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.rollcall.Respondent;
 import io.rowlock.broker.cluster.rollcall.RollCall;
 import io.rowlock.broker.cluster.rollcall.RollCallCheck;
 import io.rowlock.broker.cluster.rules.ChangeSummary;
+import io.rowlock.broker.cluster.rules.DrainedNodes;
 import io.rowlock.broker.cluster.rules.Lease;
 import io.rowlock.broker.cluster.rules.MetadataReader;
 import io.rowlock.broker.cluster.rules.MetadataTransaction;
@@ -36,6 +37,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -301,6 +303,15 @@ public final class InMemoryMetadataStore extends StateMachineStore {
         }
     }
 
+    /** Returns the first offsets of the partitions that were added since the last call. */
+    public Map<PartitionId, Long> takeAddedPartitions() {
+        synchronized (shared) {
+            Map<PartitionId, Long> added = new LinkedHashMap<>(shared.rows.addedPartitions);
+            shared.rows.addedPartitions.clear();
+            return added;
+        }
+    }
+
     /** Whether the node's lease is valid. */
     public boolean isAlive(int nodeId) {
         synchronized (shared) {
@@ -310,9 +321,13 @@ public final class InMemoryMetadataStore extends StateMachineStore {
 
     /** Null if the topic does not exist. */
     public @Nullable String topicName(UUID topicId) {
+        TopicInfo topic = storedTopic(topicId);
+        return topic == null ? null : topic.name();
+    }
+
+    public @Nullable TopicInfo storedTopic(UUID topicId) {
         synchronized (shared) {
-            TopicInfo topic = shared.rows.topics.get(topicId);
-            return topic == null ? null : topic.name();
+            return shared.rows.topics.get(topicId);
         }
     }
 
@@ -398,11 +413,12 @@ public final class InMemoryMetadataStore extends StateMachineStore {
             return;
         }
         InMemoryRows rows = shared.rows;
-        RollCall next = rollCall()
+        RollCall answered = rollCall()
                 .answer(
                         node,
                         rows.nodes.values().stream().collect(Collectors.toMap(NodeInfo::id, NodeInfo::directoryId)),
                         foundLoss);
+        RollCall next = DrainedNodes.excuse(answered, reader());
         rows.rollCall = next;
         if (next.endsInDoubt()) {
             commit(tx -> RestoreRules.startTimelineInDoubt(tx, currentPosition(), lastSeen));

@@ -14,6 +14,7 @@ import io.rowlock.broker.cluster.rules.StoredReport;
 import io.rowlock.broker.cluster.rules.StoredTopic;
 import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -189,5 +190,20 @@ record InMemoryReader(InMemoryRows rows, long nowNanos) implements MetadataReade
     @Override
     public @Nullable KeptOffsets keptOffsets(UUID topicId) {
         return null;
+    }
+
+    @Override
+    public Map<UUID, Integer> groupCounts(Collection<UUID> topicIds) {
+        return Map.of();
+    }
+
+    @Override
+    public LostPeriod lostPeriod() {
+        return new LostPeriod(null, Instant.EPOCH.plusNanos(nowNanos));
+    }
+
+    @Override
+    public List<String> groupsWithOffsets() {
+        return List.of();
     }
 }

@@ -236,4 +236,14 @@ record InMemoryWriter(InMemoryRows rows, long nowNanos, Supplier<UUID> newId) im
     public void write(MetadataChange.OffsetsRestored change) {
         rows.restoredOffsets.addAll(change.offsets());
     }
+
+    @Override
+    public void write(MetadataChange.OffsetsExtended change) {
+        rows.addedPartitions.putAll(change.firstOffsets());
+    }
+
+    @Override
+    public void write(MetadataChange.OffsetsInherited change) {
+        // This store keeps nothing of a deleted topic's groups.
+    }
 }

@@ -5,13 +5,22 @@ import io.rowlock.broker.cluster.store.NewTopic;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Creates topics for a node's own features, with the checks of CreateTopics. Thread-safe and non-blocking. */
 public interface TopicService {
 
     /** Whether {@code auto.create.topics.enable} is on. */
     boolean enabled();
+
+    /**
+     * Returns the id of a deleted topic that must not be auto-created, because its SQL consumers would then skip their backlog after a
+     * restore. Otherwise null. The node then reports the topic as awaiting its restore.
+     */
+    @Nullable
+    UUID awaitRestore(String name, MetadataImage image);
 
     /**
      * Creates the topics that {@code image} lacks, and completes with the reason for each one that was rejected. Fails if the store

@@ -4,7 +4,7 @@ package io.rowlock.broker.cluster.rollcall;
 public enum FailoverMode {
     /** A restart loses no commit, and neither does the promotion of a synchronous standby. */
     AUTO,
-    /** None loses a commit, as with replicated storage. */
+    /** None loses a commit, as with replicated storage, except for the promotion of an asynchronous standby. */
     LOSSLESS,
     /** Each may lose commits. */
     LOSSY

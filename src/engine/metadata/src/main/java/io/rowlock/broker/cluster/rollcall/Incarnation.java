@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * One run of one database server on one copy of the data. No commit is lost within an incarnation.
  *
- * @param origin differs after a dump was restored
+ * @param origin differs after a dump or a branch of Neon was restored
  * @param walTimeline differs after a promotion; empty if the server does not show it
  * @param synchronous whether commits wait for a standby. This can change within the incarnation
  */

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the stored roll call with the server that a connection has reached.
  *
+ * <p>An open full roll call stays full in the next incarnation, or a restart of the server would end the wait. A
+ * promotion is trusted only if the server has replayed a commit from after its own start. A point-in-time recovery
+ * would otherwise pass for a synchronous standby.
+ *
  * @param wasStandby whether the server replayed commits as they happened, unlike one that was recovered from an archive
  * @param now the server's clock
  */
@@ -105,7 +109,11 @@ public record RollCallCheck(RollCall stored, Incarnation current, boolean wasSta
         }
         boolean restarted =
                 !current.walTimeline().isEmpty() && current.walTimeline().equals(previous.walTimeline());
-        return mode == FailoverMode.AUTO && !restarted && !(previous.synchronous() && wasStandby);
+        if (restarted) {
+            return false;
+        }
+        // Replicated storage does not cover a read replica, which receives the WAL asynchronously.
+        return wasStandby ? !previous.synchronous() : mode == FailoverMode.AUTO;
     }
 
     /** Says whom the cluster waits for, and what the operator can do. */
@@ -130,15 +138,29 @@ public record RollCallCheck(RollCall stored, Incarnation current, boolean wasSta
         if (!isNew() && stored.isOpenAndFull()) {
             alerts.report(AlertKind.ROLL_CALL, "", describe());
         }
-        if (mode == FailoverMode.LOSSY || (mode == FailoverMode.AUTO && !current.synchronous())) {
-            alerts.report(
-                    AlertKind.RISKY_SETTING,
-                    "",
-                    (mode == FailoverMode.LOSSY
-                                    ? "rowlock.database.failover is lossy."
-                                    : "PostgreSQL has no synchronous standby.")
-                            + " A failover would keep the records, but could lose the latest committed offsets, queue acknowledgements,"
-                            + " transaction decisions and outbox rows. The cluster would then wait for every node.");
+        String risk = risk(mode);
+        if (risk != null) {
+            alerts.report(AlertKind.RISKY_SETTING, "", risk);
         }
+    }
+
+    private @Nullable String risk(FailoverMode mode) {
+        String effect =
+                " A failover would keep the records, but could lose the latest committed offsets, queue acknowledgements,"
+                        + " transaction decisions and outbox rows. The cluster would then wait for every node.";
+        String remedy =
+                " If your service replicates its storage synchronously, set rowlock.database.failover=lossless on all nodes.";
+        return switch (mode) {
+            case LOSSLESS -> null;
+            case LOSSY -> "rowlock.database.failover is lossy." + effect;
+            case AUTO -> {
+                if (current.walTimeline().isEmpty()) {
+                    yield "PostgreSQL does not show its WAL timeline, as on Aurora. After each of its restarts, the cluster waits without"
+                            + " a limit for any node that is down." + remedy
+                            + " Otherwise let their role call pg_current_wal_lsn and pg_walfile_name.";
+                }
+                yield current.synchronous() ? null : "PostgreSQL has no synchronous standby." + effect + remedy;
+            }
+        };
     }
 }

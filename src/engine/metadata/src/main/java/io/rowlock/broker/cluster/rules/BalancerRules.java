@@ -16,7 +16,11 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Commits a {@link BalancerChange}, if everything that it was planned from still holds. */
+/**
+ * Commits a {@link BalancerChange}, if everything that it was planned from still holds.
+ *
+ * <p>Nothing moves while partitions recover from a restore, because the plan would use stale replicas.
+ */
 final class BalancerRules {
 
     private static final String RECOVERING =

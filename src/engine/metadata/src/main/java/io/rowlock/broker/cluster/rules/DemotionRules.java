@@ -23,8 +23,9 @@ final class DemotionRules {
         if (node == null || node.brokerEpoch() != brokerEpoch) {
             return DemotionOutcome.STALE;
         }
-        // A hung node serves nobody, so keeping it as a leader would protect nothing.
+        // A hung or full node serves no producer, so keeping it as a leader would protect nothing.
         if (cause != Demotion.Cause.HUNG_DISK
+                && cause != Demotion.Cause.FULL_DISK
                 && !demoted(tx).contains(nodeId)
                 && demoted(tx).stream().anyMatch(other -> servesInOtherRack(nodes.node(other), node))) {
             return DemotionOutcome.OTHER_RACK;

@@ -17,7 +17,15 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.IntPredicate;
 
-/** Ends registrations, by fencing or by controlled shutdown, and moves the leaderships of those nodes. */
+/**
+ * Ends registrations, by fencing or by controlled shutdown, and moves the leaderships of those nodes.
+ *
+ * <p>The transaction checks on the store's clock that the caller's lease is steady. A check that was sent just before a
+ * stall of the store runs right after it, while the renewals of healthy nodes still wait.
+ *
+ * <p>A controlled shutdown that waits for missing replicas checks {@code min.insync.replicas} in the transaction that
+ * moves its leaderships. Two stopping nodes could otherwise each count on the other.
+ */
 final class FencingRules {
 
     /** The outcome of the reports that a peer refuses connections. */

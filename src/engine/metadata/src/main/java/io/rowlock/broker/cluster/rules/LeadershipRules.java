@@ -2,7 +2,6 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.loss.UncleanPartitions;
 import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
@@ -21,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +103,7 @@ final class LeadershipRules {
         ElectionOutcome noCandidate =
                 preferred ? ElectionOutcome.PREFERRED_NOT_AVAILABLE : ElectionOutcome.NONE_ELIGIBLE;
         Map<PartitionId, ElectionOutcome> outcomes = new HashMap<>();
-        Map<UUID, Set<Integer>> unclean = new HashMap<>();
+        Set<PartitionId> unclean = new HashSet<>();
         Set<PartitionId> withFollowers = new HashSet<>();
         partitions.forEach(id -> outcomes.put(id, ElectionOutcome.UNKNOWN_PARTITION));
         tx.update(tx.read().partitions(partitions), (id, row) -> {
@@ -123,7 +120,7 @@ final class LeadershipRules {
                             : electUnclean(nodes, row);
             outcomes.put(id, next == null ? noCandidate : ElectionOutcome.ELECTED);
             if (next != null && !preferred) {
-                unclean.computeIfAbsent(id.topicId(), any -> new TreeSet<>()).add(id.index());
+                unclean.add(id);
                 if (p.replicas().size() > 1) {
                     withFollowers.add(id);
                 }
@@ -131,7 +128,12 @@ final class LeadershipRules {
             return next == null ? row : row.with(next);
         });
         if (!unclean.isEmpty()) {
-            reportUnclean(tx, unclean);
+            ElectionLosses.report(
+                    tx,
+                    unclean,
+                    topic -> "An unclean election may have lost the last records of topic " + topic
+                            + ", and new records take their offsets."
+                            + " Groups that have read lost records may skip the records at those offsets.");
             markUnclean(tx, withFollowers);
         }
         return outcomes;
@@ -145,21 +147,6 @@ final class LeadershipRules {
                 tx.entries(),
                 marked.stream().filter(id -> !existing.contains(id)).toList());
         UncleanPartitions.add(tx.entries(), partitions);
-    }
-
-    private static void reportUnclean(MetadataTransaction tx, Map<UUID, Set<Integer>> partitions) {
-        Loss.report(
-                tx.entries(),
-                tx.read().topics(partitions.keySet(), List.of()).stream()
-                        .map(topic -> new Loss(
-                                "an election",
-                                topic.name(),
-                                "An unclean election may have lost the last records of topic " + topic.name()
-                                        + ", and new records take their offsets."
-                                        + " Groups that have read lost records may skip the records at those offsets."
-                                        + " Reset the offsets and SQL positions that were beyond the new end. Partitions: "
-                                        + partitions.get(topic.id())))
-                        .toList());
     }
 
     private static @Nullable PartitionInfo electPreferred(

@@ -193,6 +193,32 @@ public sealed interface MetadataChange {
         }
     }
 
+    /** Gives the first offsets of added partitions to each group with offsets in their topic. */
+    record OffsetsExtended(Map<PartitionId, Long> firstOffsets) implements MetadataChange {
+        @Override
+        public void writeTo(MetadataWriter writer) {
+            writer.write(this);
+        }
+
+        @Override
+        public void addTo(ChangeSummary summary) {
+            summary.other = true;
+        }
+    }
+
+    /** Gives the first offsets of new topics to the groups of Rowlock's libraries that read deleted topics of those names. */
+    record OffsetsInherited(Map<PartitionId, Long> firstOffsets) implements MetadataChange {
+        @Override
+        public void writeTo(MetadataWriter writer) {
+            writer.write(this);
+        }
+
+        @Override
+        public void addTo(ChangeSummary summary) {
+            summary.other = true;
+        }
+    }
+
     /** All producer ids below {@code nextId} are taken. */
     record ProducerIdsAllocated(long nextId) implements MetadataChange {
         @Override

@@ -4,6 +4,7 @@ import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.config.BrokerOverrides;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,13 @@ public interface MetadataReader {
 
     /** @param version of the last committed change */
     record Cluster(String clusterId, long version, long lastBrokerEpoch) {}
+
+    /**
+     * The period in which a restored store may have lost commits, on its own clock.
+     *
+     * @param from null if the store cannot tell
+     */
+    record LostPeriod(@Nullable Instant from, Instant until) {}
 
     Cluster cluster();
 
@@ -56,6 +64,9 @@ public interface MetadataReader {
     @Nullable
     KeptOffsets keptOffsets(UUID topicId);
 
+    /** The number of groups with offsets in each topic. A store may leave them out if offsets cost it no time. */
+    Map<UUID, Integer> groupCounts(Collection<UUID> topicIds);
+
     /** Leaves out partitions that do not exist. */
     Map<PartitionId, StoredPartition> partitions(Collection<PartitionId> ids);
 
@@ -68,6 +79,12 @@ public interface MetadataReader {
     Map<PartitionId, StoredPartition> allPartitions();
 
     Map<PartitionId, DisplacedReplica> displacedReplicas(int nodeId, UUID directoryId);
+
+    /** Valid before a new timeline is written. */
+    LostPeriod lostPeriod();
+
+    /** The groups that have offsets or queue state, the most recently active first. Empty if the store does not hold groups. */
+    List<String> groupsWithOffsets();
 
     RecoveryStatus recoveryStatus();
 

@@ -68,4 +68,8 @@ public interface MetadataWriter {
     void write(MetadataChange.EntriesChanged change);
 
     void write(MetadataChange.OffsetsRestored change);
+
+    void write(MetadataChange.OffsetsExtended change);
+
+    void write(MetadataChange.OffsetsInherited change);
 }

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>During a reassignment a partition has both its original and its target replicas. Once all target replicas are in the ISR, the
  * others are removed in the same step. So a complete set of replicas exists at every moment, whichever node fails.
+ *
+ * <p>Removing a replica always starts a new leader epoch, even under the same leader. The removed node deletes its
+ * files, and may get the partition back at once. Its earlier fetches must not count for the new, empty log.
  */
 final class ReassignmentRules {
 

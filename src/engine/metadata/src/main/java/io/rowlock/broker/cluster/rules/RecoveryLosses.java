@@ -2,13 +2,10 @@ package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.loss.Loss;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,6 +17,8 @@ import java.util.stream.Stream;
  * ISR, however, so the best remaining log leads, and no node can tell whether that log is complete.
  */
 final class RecoveryLosses {
+
+    private static final String REPLACED = " has another data directory";
 
     private RecoveryLosses() {}
 
@@ -45,7 +44,7 @@ final class RecoveryLosses {
         if (tx.read().recoveryStatus().anyRecovering()) {
             report(
                     tx,
-                    "node " + nodeId + " has another data directory",
+                    "node " + nodeId + REPLACED,
                     tx.read().recoveringOn(nodeId).keySet());
         }
     }
@@ -66,17 +65,45 @@ final class RecoveryLosses {
                 .forEach((nodeId, partitions) -> report(tx, "go_on_without has excluded node " + nodeId, partitions));
     }
 
+    /**
+     * The lost commits may have moved a partition to a node whose directory is replaced, and its former replicas have then deleted their
+     * logs. That node's own loss names only the partitions that the restored metadata has on it.
+     *
+     * @param partitions those that have just elected a leader, although no replica has ever had a record
+     */
+    static void onElectedWithoutRecords(MetadataTransaction tx, Set<PartitionId> partitions) {
+        if (partitions.isEmpty()) {
+            return;
+        }
+        List<Loss> replaced = tx.entries().get(Loss.STORED).values().stream()
+                .filter(loss -> loss.message().contains(REPLACED))
+                .toList();
+        if (replaced.isEmpty()) {
+            return;
+        }
+        Set<PartitionId> unnamed = new HashSet<>(partitions);
+        Set<UUID> topics = partitions.stream().map(PartitionId::topicId).collect(Collectors.toSet());
+        for (StoredTopic topic : tx.read().topics(topics, List.of())) {
+            replaced.stream()
+                    .filter(loss -> loss.topic().equals(topic.name()))
+                    .flatMap(loss -> loss.partitions().stream())
+                    .forEach(index -> unnamed.remove(new PartitionId(topic.id(), index)));
+        }
+        if (!unnamed.isEmpty()) {
+            report(
+                    tx,
+                    "all of them are empty. Lost commits may have moved the records to the disk that was replaced",
+                    unnamed);
+        }
+    }
+
     private static void report(MetadataTransaction tx, String cause, Set<PartitionId> partitions) {
-        Map<UUID, Set<Integer>> byId = new HashMap<>();
-        partitions.forEach(
-                id -> byId.computeIfAbsent(id.topicId(), any -> new TreeSet<>()).add(id.index()));
-        Map<String, Set<Integer>> byName = new TreeMap<>();
-        tx.read()
-                .topics(byId.keySet(), List.of())
-                .forEach(topic -> byName.put(topic.name(), byId.getOrDefault(topic.id(), Set.of())));
-        String message = "Acknowledged records may be lost: leaders are elected from the remaining logs, and " + cause
-                + ". Reset the offsets and SQL positions that were beyond the new ends. Partitions ("
-                + partitions.size() + "): " + byName;
-        Loss.report(tx.entries(), List.of(new Loss("an election", "", message)));
+        String why = ": leaders are elected from the remaining logs, and " + cause + ".";
+        if (partitions.isEmpty()) {
+            Loss.report(
+                    tx.entries(), List.of(new Loss("a registration", "", "Acknowledged records may be lost" + why)));
+        } else {
+            ElectionLosses.report(tx, partitions, topic -> "Acknowledged records may be lost in topic " + topic + why);
+        }
     }
 }

@@ -107,6 +107,13 @@ final class RecoveryRules {
             tx.add(new PartitionsRecovered(recovered));
             RecoveryLosses.onElected(
                     tx, recovered.stream().flatMap(id -> reports.getOrDefault(id, List.of()).stream()));
+            RecoveryLosses.onElectedWithoutRecords(
+                    tx,
+                    recovered.stream()
+                            .filter(id -> reports.getOrDefault(id, List.of()).stream()
+                                    .allMatch(each -> each.report() != null
+                                            && each.report().lastEpoch() < 0))
+                            .collect(Collectors.toSet()));
         }
         if (!withOtherLogs.isEmpty()) {
             // This election may drop records, and so may one whose mark was among the lost commits.

@@ -44,6 +44,7 @@ public final class RestoreRules {
     private final int epochsToSkip;
     private final int lowestEpoch;
     private final Map<PartitionId, PartitionInfo> created = new LinkedHashMap<>();
+    private final List<StoredTopic> missing = new ArrayList<>();
     private final Set<UUID> reassigned = new HashSet<>();
 
     private RestoreRules(
@@ -90,6 +91,7 @@ public final class RestoreRules {
         if (knowsMore) {
             RestoreRules rules = new RestoreRules(tx, seen, check, image, true);
             nameTaken = rules.restoreTopics();
+            RestoreLosses.onTimelineJoined(tx, rules.missing);
             rules.reportReplaced(nameTaken);
             tx.add(new MetadataChange.RecoveryExtended());
         }
@@ -142,16 +144,7 @@ public final class RestoreRules {
         } else {
             EntryRestoreRules.onTimelineStarted(tx, node, seen, check.current(), version);
         }
-        Loss.report(
-                tx.entries(),
-                List.of(
-                        new Loss(
-                                "PostgreSQL",
-                                "",
-                                "PostgreSQL " + (check.continues(seen) ? "may have" : "has")
-                                        + " lost the commits after metadata version "
-                                        + check.current().version() + ", and continues at version " + version
-                                        + ". Groups may have older offsets or none, transactions may be partial, and rows of its outbox may be lost or sent twice. Deleted topics may be back without their records. Repeat the latest trims of tiered topics, which may be undone. See docs/manage/postgresql-failover.md.")));
+        RestoreLosses.onTimelineStarted(tx, !check.continues(seen), missing, revivedTopics());
         reportReplaced(nameTaken);
         RecoveryLosses.onTimelineStarted(tx, stored);
         long assignmentsKnownUntil = knowsReplicas ? check.assignmentsKnownUntil(image) : 0;
@@ -163,17 +156,33 @@ public final class RestoreRules {
         return nameTaken;
     }
 
+    /** The stored topics that a newer image lacks. */
+    private List<StoredTopic> revivedTopics() {
+        if (!imageWins) {
+            return List.of();
+        }
+        return tx.read()
+                .topics(
+                        stored.keySet().stream()
+                                .map(PartitionId::topicId)
+                                .distinct()
+                                .filter(id -> image.topic(id) == null)
+                                .toList(),
+                        List.of());
+    }
+
     private void reportReplaced(List<String> names) {
         Loss.report(
                 tx.entries(),
                 image.topics().stream()
                         .filter(topic -> names.contains(topic.name()))
-                        .map(topic -> new Loss(
-                                "PostgreSQL",
-                                topic.name(),
-                                "The restored database has another topic with the name " + topic.name()
-                                        + ". The topic with the id " + inKafkasForm(topic.id())
-                                        + " is no longer served. See docs/manage/backup-without-a-bucket.md."))
+                        .map(
+                                topic -> new Loss(
+                                        "PostgreSQL",
+                                        topic.name(),
+                                        "The restored database has another topic with the name " + topic.name()
+                                                + ". The topic with the id " + inKafkasForm(topic.id())
+                                                + " is no longer served. See docs/manage/backup-and-restore.md#backup-without-a-bucket."))
                         .toList());
     }
 
@@ -200,7 +209,6 @@ public final class RestoreRules {
             takenNames.add(TopicInfo.collisionKey(topic.name()));
         }
         List<String> nameTaken = new ArrayList<>();
-        List<StoredTopic> missing = new ArrayList<>();
         List<StoredTopic> reconfigured = new ArrayList<>();
         for (TopicInfo topic : image.topics()) {
             StoredTopic existing = byId.get(topic.id());

@@ -29,6 +29,7 @@ import io.rowlock.broker.cluster.store.ReplicaCondition;
 import io.rowlock.broker.cluster.store.ReplicaReport;
 import io.rowlock.broker.cluster.store.UnregisterResult;
 import io.rowlock.broker.cluster.store.WriteBatches;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -209,10 +210,15 @@ public abstract class StateMachineStore implements MetadataStore, LeadershipStor
 
     @Override
     public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds) {
+        return deleteTopics(topicIds, List.of());
+    }
+
+    @Override
+    public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds, List<DeletedName> names) {
         return WriteBatches.of(topicIds)
                 .submitForMap(this::countDependentRows)
                 .thenCompose(rows -> WriteBatches.of(topicIds, id -> 1L + rows.getOrDefault(id, 0))
-                        .submitForList(batch -> transact(Mode.BULK_ONCE, tx -> TopicRules.delete(tx, batch))));
+                        .submitForList(batch -> transact(Mode.BULK_ONCE, tx -> TopicRules.delete(tx, batch, names))));
     }
 
     @Override

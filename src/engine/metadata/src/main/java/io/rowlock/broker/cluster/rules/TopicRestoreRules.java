@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.loss.RestoredTopic;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.KeptOffsets;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -15,6 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Ends a {@link TopicRestore}. One transaction creates the topic and its group offsets, so no consumer can find one without the other. */
@@ -56,9 +59,16 @@ final class TopicRestoreRules {
                                 && tx.read()
                                         .topics(List.of(job.formerId()), List.of())
                                         .isEmpty()));
+        List<String> losses = losses(origin, offsets, kept, outdated);
+        if (hadSuccessorWithRecords(entries.get(DeletedName.STORED).get(topic.name()), origin)) {
+            losses.add(
+                    "A consumer in an attached database that has read the re-created topic skips its backlog in the restored one. Reset its positions as docs/manage/backup-and-restore.md#restore-a-topic says. The offsets at the deletion, by group and partition: "
+                            + committedByGroup(offsets, origin));
+        }
+        DeletedName.remove(entries, List.of(topic.name()));
         Loss.report(
                 entries,
-                losses(origin, offsets, kept, outdated).stream()
+                losses.stream()
                         .map(message -> new Loss(
                                 "the restore of topic " + topic.name(),
                                 topic.name(),
@@ -67,13 +77,30 @@ final class TopicRestoreRules {
         job.removeFrom(entries);
     }
 
+    /** The loss keeps them, because a consumer that starts overwrites its group's offsets with its positions. */
+    private static Map<String, Map<Integer, Long>> committedByGroup(List<SavedOffset> offsets, RestoredTopic origin) {
+        Map<String, Map<Integer, Long>> byGroup = new TreeMap<>();
+        offsets.stream()
+                .filter(each -> each.kind() == SavedOffset.Kind.COMMITTED)
+                .forEach(each -> byGroup.computeIfAbsent(each.groupId(), any -> new TreeMap<>())
+                        .put(each.partition(), Math.min(each.offset(), origin.end(each.partition()))));
+        return byGroup;
+    }
+
+    private static boolean hadSuccessorWithRecords(@Nullable DeletedName last, RestoredTopic origin) {
+        return last != null
+                && !last.formerId().equals(origin.formerId())
+                && IntStream.range(0, origin.ends().size())
+                        .anyMatch(index -> last.next().offset(index) > origin.end(index));
+    }
+
     private static void create(MetadataTransaction tx, NewTopic topic, int epoch) {
         Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
         TopicRules.addNew(
                 partitions,
                 new NewPartitions(topic.id(), 0, topic.replicas()),
+                epoch,
                 tx.read().nodes());
-        partitions.replaceAll((id, info) -> info.withEpochsSkipped(epoch));
         tx.add(new MetadataChange.TopicsCreated(
                 List.of(new StoredTopic(topic.id(), topic.name(), false, partitions.size(), topic.configs()))));
         tx.add(new MetadataChange.PartitionsCreated(partitions));

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.rules;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.rules.MetadataChange.PartitionsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsCreated;
 import io.rowlock.broker.cluster.rules.MetadataChange.TopicsDeleted;
@@ -11,8 +12,10 @@ import io.rowlock.broker.cluster.store.CreateTopicResult;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicRestore;
+import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.config.DeletionProtection;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +23,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /** Creates, grows and deletes topics. Each topic of a call succeeds or fails by itself. */
 final class TopicRules {
@@ -44,6 +49,7 @@ final class TopicRules {
         Nodes nodes = tx.read().nodes();
         List<StoredTopic> created = new ArrayList<>();
         Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
+        Map<PartitionId, Long> firstOffsets = new LinkedHashMap<>();
         List<CreateTopicResult> results = new ArrayList<>(topics.size());
         for (NewTopic topic : topics) {
             // A known id means that the request is a repeat.
@@ -56,41 +62,66 @@ final class TopicRules {
                 }
                 version = tx.nextVersion();
                 versions.put(topic.id(), version);
+                boolean isLinked = LinkedTopic.of(topic.configs()) != null;
+                DeletedName former = tx.entries().get(DeletedName.STORED).get(topic.name());
+                TopicStart start = former == null || isLinked ? TopicStart.ZERO : former.next();
                 created.add(new StoredTopic(
                         topic.id(),
                         topic.name(),
                         topic.internal(),
                         topic.replicas().size(),
-                        topic.configs()));
-                addNew(partitions, new NewPartitions(topic.id(), 0, topic.replicas()), nodes);
+                        start.addTo(topic.configs())));
+                NewPartitions all = new NewPartitions(topic.id(), 0, topic.replicas(), !isLinked);
+                addNew(partitions, all, start.leaderEpoch(), nodes);
+                addFirstOffsets(firstOffsets, all, start);
             }
             results.add(new CreateTopicResult.Created(topic.id(), version));
         }
         if (!created.isEmpty()) {
             tx.add(new TopicsCreated(created));
             tx.add(new PartitionsCreated(partitions));
+            tx.add(new MetadataChange.OffsetsInherited(firstOffsets));
+            DeletedName.remove(
+                    tx.entries(), created.stream().map(StoredTopic::name).toList());
         }
         return results;
     }
 
     static List<AddPartitionsResult> addPartitions(MetadataTransaction tx, List<NewPartitions> additions) {
         Map<UUID, Integer> counts = new HashMap<>();
-        tx.read()
-                .topics(additions.stream().map(NewPartitions::topicId).toList(), List.of())
-                .forEach(topic -> counts.put(topic.id(), topic.partitionCount()));
+        Map<UUID, TopicStart> starts = new HashMap<>();
+        for (StoredTopic topic :
+                tx.read().topics(additions.stream().map(NewPartitions::topicId).toList(), List.of())) {
+            counts.put(topic.id(), topic.partitionCount());
+            starts.put(topic.id(), TopicStart.of(topic.configs()));
+        }
+        Map<UUID, Integer> groupCounts = tx.read()
+                .groupCounts(additions.stream()
+                        .filter(NewPartitions::initializesOffsets)
+                        .map(NewPartitions::topicId)
+                        .toList());
+        long offsetRoom = NewPartitions.OFFSETS_MAX;
+        Map<PartitionId, Long> firstOffsets = new LinkedHashMap<>();
         Nodes nodes = tx.read().nodes();
         Set<UUID> grown = new HashSet<>();
         Map<PartitionId, PartitionInfo> partitions = new LinkedHashMap<>();
         List<AddPartitionsResult> results = new ArrayList<>(additions.size());
         for (NewPartitions added : additions) {
             Integer count = counts.get(added.topicId());
+            int groups = groupCounts.getOrDefault(added.topicId(), 0);
+            long offsets = (long) groups * added.replicas().size();
             if (count == null) {
                 results.add(new AddPartitionsResult.Unknown());
             } else if (count != added.countBefore()) {
                 results.add(new AddPartitionsResult.CountDiffers(
                         count, grown.contains(added.topicId()) ? tx.nextVersion() : tx.version()));
+            } else if (offsets > offsetRoom) {
+                results.add(new AddPartitionsResult.TooManyOffsets(groups));
             } else {
-                addNew(partitions, added, nodes);
+                offsetRoom -= offsets;
+                TopicStart start = Objects.requireNonNull(starts.get(added.topicId()));
+                addNew(partitions, added, start.leaderEpoch(), nodes);
+                addFirstOffsets(firstOffsets, added, start);
                 counts.put(added.topicId(), added.countAfter());
                 grown.add(added.topicId());
                 results.add(new AddPartitionsResult.Added(tx.nextVersion()));
@@ -99,10 +130,13 @@ final class TopicRules {
         if (!grown.isEmpty()) {
             tx.add(new PartitionsCreated(partitions));
         }
+        if (!firstOffsets.isEmpty()) {
+            tx.add(new MetadataChange.OffsetsExtended(firstOffsets));
+        }
         return results;
     }
 
-    static List<DeleteTopicResult> delete(MetadataTransaction tx, List<UUID> topicIds) {
+    static List<DeleteTopicResult> delete(MetadataTransaction tx, List<UUID> topicIds, List<DeletedName> names) {
         Set<UUID> existing = new HashSet<>();
         Set<UUID> kept = new HashSet<>();
         for (StoredTopic topic : tx.read().topics(topicIds, List.of())) {
@@ -116,6 +150,13 @@ final class TopicRules {
         if (!existing.isEmpty()) {
             tx.add(new TopicsDeleted(Set.copyOf(existing)));
         }
+        if (!names.isEmpty()) {
+            DeletedName.store(
+                    tx.entries(),
+                    names.stream()
+                            .filter(each -> existing.contains(each.formerId()))
+                            .toList());
+        }
         List<DeleteTopicResult> results = new ArrayList<>(topicIds.size());
         for (UUID id : topicIds) {
             // An id that is listed twice is unknown the second time.
@@ -127,13 +168,20 @@ final class TopicRules {
         return results;
     }
 
-    static void addNew(Map<PartitionId, PartitionInfo> partitions, NewPartitions added, Nodes nodes) {
+    static void addNew(Map<PartitionId, PartitionInfo> partitions, NewPartitions added, int leaderEpoch, Nodes nodes) {
         int index = added.countBefore();
         for (List<Integer> replicas : added.replicas()) {
             partitions.put(
                     new PartitionId(added.topicId(), index),
-                    PartitionRules.created(index, replicas, nodes::isInactive));
+                    PartitionRules.created(index, replicas, nodes::isInactive).withEpochsSkipped(leaderEpoch));
             index++;
+        }
+    }
+
+    private static void addFirstOffsets(Map<PartitionId, Long> offsets, NewPartitions added, TopicStart start) {
+        if (added.initializesOffsets()) {
+            IntStream.range(added.countBefore(), added.countAfter())
+                    .forEach(index -> offsets.put(new PartitionId(added.topicId(), index), start.offset(index)));
         }
     }
 

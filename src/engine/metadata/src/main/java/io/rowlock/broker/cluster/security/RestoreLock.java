@@ -19,10 +19,8 @@ public final class RestoreLock {
         if (isLocked(next) && !isLocked(previous)) {
             LOG.log(
                     System.Logger.Level.ERROR,
-                    "This node serves only super users. PostgreSQL was restored or rebuilt, and may lack changes of users and"
-                            + " ACLs up to metadata version "
-                            + next.entries().get(RestoredRights.STORED).seenVersion()
-                            + ". Check the users and ACLs, and then run SELECT rowlock.confirm_access_rights().");
+                    "This node serves only super users. PostgreSQL was restored or rebuilt, and may lack the latest changes of users and"
+                            + " ACLs. Check the users and ACLs, and then run SELECT rowlock.confirm_access_rights().");
         } else if (isLocked(previous) && !isLocked(next)) {
             LOG.log(
                     System.Logger.Level.INFO,

@@ -11,6 +11,8 @@ public record Effect(Outcome outcome, String details, Set<ClusterEvent> events) 
     /** There is no value for a silent loss. */
     public enum Outcome {
         KEPT,
+        /** Usually kept. The details say when something is lost, repeated or stopped. */
+        CONDITIONAL,
         RESET,
         REJECTED
     }
@@ -21,6 +23,10 @@ public record Effect(Outcome outcome, String details, Set<ClusterEvent> events) 
 
     static Effect kept(String details, ClusterEvent... events) {
         return new Effect(Outcome.KEPT, details, Set.of(events));
+    }
+
+    static Effect conditional(String details, ClusterEvent... events) {
+        return new Effect(Outcome.CONDITIONAL, details, Set.of(events));
     }
 
     static Effect reset(String details, ClusterEvent... events) {

@@ -12,6 +12,7 @@ import static io.rowlock.broker.cluster.state.ClusterEvent.RECREATED_TOPIC;
 import static io.rowlock.broker.cluster.state.ClusterEvent.RESTORE;
 import static io.rowlock.broker.cluster.state.ClusterEvent.RESTORED_TOPIC;
 import static io.rowlock.broker.cluster.state.ClusterEvent.UPGRADE;
+import static io.rowlock.broker.cluster.state.Effect.conditional;
 import static io.rowlock.broker.cluster.state.Effect.kept;
 import static io.rowlock.broker.cluster.state.Effect.rejected;
 import static io.rowlock.broker.cluster.state.Effect.reset;
@@ -31,14 +32,18 @@ public enum StateKind {
     PLAIN_TOPICS(
             "records",
             Map.of("unclean-partition", NOT_RESTORED),
-            kept("If the deletion could upload them. Otherwise `rowlock doctor` lists the offsets.", RESTORED_TOPIC),
+            conditional(
+                    "Records that the deletion could not upload are lost. `rowlock doctor` lists their offsets.",
+                    RESTORED_TOPIC),
             kept(UPGRADE, REBUILD, PROMOTION, ADDED_PARTITIONS),
             reset(
                     "The new leader downloads the last backup. `rowlock doctor` lists the loss after the unclean election.",
                     LOST_DISK),
-            kept("Within the [limits of the detection](../design/restore.md#limits).", LOST_COMMITS),
+            conditional(
+                    "Records are kept within the [limits of the consistency check](../design/metadata.md#limits-of-the-recovery).",
+                    LOST_COMMITS),
             reset("Records after the recoverable time may be lost. The report has the end offsets.", RESTORE),
-            reset("The lag is lost, and the command prints its offsets.", FAILOVER),
+            reset("Records that the link had not copied are lost, and the command prints their offsets.", FAILOVER),
             kept(
                     "A topic is rejected if it has records that the other cluster lacks, or if compaction there has removed their last common record.",
                     FAILBACK),
@@ -51,11 +56,15 @@ public enum StateKind {
             Map.of(),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK),
-            reset("As for records. Each key has its value of that time.", LOST_DISK, RESTORE, FAILOVER),
+            reset(
+                    "Records are lost as in any other topic. A key whose latest records are lost returns to its earlier value.",
+                    LOST_DISK,
+                    RESTORE,
+                    FAILOVER),
             kept(
                     "New records of a key may go to another partition, which does not replace its old value.",
                     ADDED_PARTITIONS),
-            reset("As for records.", RECREATED_TOPIC),
+            reset("Records are lost as in any other topic.", RECREATED_TOPIC),
             kept(
                     "After a pause of the uploads, the whole log is uploaded again, so deleted keys stay deleted.",
                     OFF_AND_ON)),
@@ -64,38 +73,43 @@ public enum StateKind {
             Map.of("deleted-records", RESTORED, "manifest-adoption", RESTORED),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, FAILBACK, ADDED_PARTITIONS),
-            kept(
-                    "Repeat the trims since the last manifest. They are undone if no running node or snapshot knows them.",
+            conditional(
+                    "Trims since the last backup are undone if no running node or metadata snapshot knows them. Repeat them.",
                     LOST_COMMITS,
                     REBUILD),
-            reset("As for records.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
-            kept("The copy has all records on disk until its promotion.", PROMOTION),
+            reset("Records are lost as in any other topic.", LOST_DISK, RESTORE, FAILOVER, RECREATED_TOPIC),
+            kept("The mirror topic has all records on disk until its promotion.", PROMOTION),
             rejected(
                     "Turning tiering off needs `remote.log.delete.on.disable`, which deletes the evicted records.",
                     OFF_AND_ON)),
     LINKED_TOPICS(
-            "linked topics",
+            "mirror topics",
             Map.of("link-epoch", NOT_RESTORED),
             reset(
-                    "A copy returns as an ordinary topic. If the source restores its topic, the copy stops. `link status` lists both.",
+                    "A mirror topic returns as an ordinary topic. If the source cluster restores its topic, copying stops. `link status` lists both.",
                     RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK),
-            kept(
-                    "The link copies the missing records again. It stops with a problem if the source has compacted the last record that the copy has.",
+            conditional(
+                    "The link copies the missing records again. It stops with a problem if the source cluster has compacted the mirror topic's last record.",
                     LOST_DISK,
                     RESTORE),
-            kept("A copy that cannot be verified stops, with a problem in `link status`.", LOST_COMMITS, REBUILD),
+            conditional(
+                    "The link stops copying a topic that it cannot verify, and `link status` shows the problem.",
+                    LOST_COMMITS,
+                    REBUILD),
             reset("Copying ends. The command prints what was not copied.", FAILOVER),
-            rejected("Add them in the source.", ADDED_PARTITIONS),
-            rejected("If the source re-creates its topic, the copy stops and keeps its records.", RECREATED_TOPIC),
+            rejected("Add the partitions in the source cluster.", ADDED_PARTITIONS),
+            rejected(
+                    "If the source cluster re-creates its topic, copying stops, and the mirror topic keeps its records.",
+                    RECREATED_TOPIC),
             reset(
-                    "Records that the source deletes during a pause are skipped. `rowlock doctor` lists their offsets.",
+                    "Records that the source cluster deletes while the link is paused are skipped. `rowlock doctor` lists their offsets.",
                     OFF_AND_ON)),
     TRANSACTIONS(
             "transactions",
             Map.of("producer-id-floor", RESTORED),
-            kept(
-                    "If one stays open during the deletion, its partitions lose all records from its first on. `rowlock doctor` lists them.",
+            conditional(
+                    "If a transaction stays open during the deletion, its partitions lose all records from its first record on. `rowlock doctor` lists them.",
                     RESTORED_TOPIC),
             kept(UPGRADE, ADDED_PARTITIONS, OFF_AND_ON),
             reset(
@@ -116,8 +130,8 @@ public enum StateKind {
             Map.of(),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK, OFF_AND_ON),
-            kept(
-                    "An offset may then be beyond the end. Reset it before producers continue, as `rowlock doctor` says.",
+            conditional(
+                    "An offset may be beyond the new end of its partition, and would skip records. Reset it before producers continue, as `rowlock doctor` says.",
                     LOST_DISK),
             reset(
                     "Older or missing, which `rowlock doctor` lists. A group without offsets follows `auto.offset.reset`.",
@@ -127,23 +141,29 @@ public enum StateKind {
                     "Older, and never ahead of the records. The report or `link status` has their time.",
                     RESTORE,
                     FAILOVER),
-            kept("A group starts there as `auto.offset.reset` says.", ADDED_PARTITIONS),
-            reset("Deleted with the topic.", RECREATED_TOPIC)),
+            kept(
+                    "Each group with offsets in the topic gets the first offsets of the new partitions.",
+                    ADDED_PARTITIONS),
+            reset(
+                    "Deleted with the topic. The groups of Rowlock's libraries start at the beginning of the new one.",
+                    RECREATED_TOPIC)),
     SHARE_OFFSETS(
             "progress of share groups",
             Map.of(),
-            kept("Only the start offset. Acknowledged records above it are delivered again.", RESTORED_TOPIC),
+            conditional(
+                    "Only the start offset is restored. Acknowledged records above it are delivered again.",
+                    RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, OFF_AND_ON),
             reset(
                     "Older or missing, which `rowlock doctor` lists. A group without offsets follows `share.auto.offset.reset`.",
                     LOST_COMMITS,
                     REBUILD),
             reset("As for other offsets. All records from the start offset on are delivered again.", RESTORE, FAILOVER),
-            kept(
+            conditional(
                     "Only the start offset is copied. Acknowledged records above it are delivered again.",
                     PROMOTION,
                     FAILBACK),
-            kept("A group starts there as `share.auto.offset.reset` says.", ADDED_PARTITIONS),
+            kept("A group that reads the topic starts at the first offsets of the new partitions.", ADDED_PARTITIONS),
             reset("Deleted with the topic.", RECREATED_TOPIC)),
     GROUP_SETTINGS(
             "group settings",
@@ -166,8 +186,11 @@ public enum StateKind {
             Map.of(),
             reset("Retention is off, and the command prints its former values. The others are kept.", RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, OFF_AND_ON),
-            kept("If a running node, or a snapshot in a rebuild, knows them.", LOST_COMMITS, REBUILD),
-            kept("The original's startup defaults become dynamic settings, which the report lists.", RESTORE),
+            conditional(
+                    "They are kept if a running node knows them or, in a rebuild, a metadata snapshot does.",
+                    LOST_COMMITS,
+                    REBUILD),
+            kept("The original cluster's startup defaults become dynamic settings, which the report lists.", RESTORE),
             kept(
                     "Except those that each cluster has for itself, which `link check` lists.",
                     PROMOTION,
@@ -179,35 +202,52 @@ public enum StateKind {
             Map.of(),
             kept(LOST_DISK, RESTORE, ADDED_PARTITIONS),
             kept("It can be set once all nodes support it.", UPGRADE),
-            kept("As for topic settings.", LOST_COMMITS, REBUILD),
-            kept("A link turns it on in the copy, and never off.", PROMOTION, FAILOVER, FAILBACK),
+            conditional("As for topic settings.", LOST_COMMITS, REBUILD),
+            kept("A link turns it on in the mirror topic, and never off.", PROMOTION, FAILOVER, FAILBACK),
             rejected("Set `deletion.protection=false` first.", RECREATED_TOPIC, RESTORED_TOPIC),
             kept("The retention that the topic had inherited stays among its own settings.", OFF_AND_ON)),
+    CONSUMER_STATUSES(
+            "what `v_consumers` shows",
+            Map.of(),
+            kept(LOST_DISK, ADDED_PARTITIONS, OFF_AND_ON),
+            kept("It is filled once all nodes support it.", UPGRADE),
+            reset(
+                    "The next survey measures it again. It may miss a loss that a stopped consumer had not skipped yet.",
+                    LOST_COMMITS,
+                    REBUILD,
+                    RESTORE,
+                    PROMOTION,
+                    FAILOVER,
+                    FAILBACK,
+                    RECREATED_TOPIC,
+                    RESTORED_TOPIC)),
     FINAL_DELETIONS(
             "final deletions",
             Map.of("deletion", NOT_UPLOADED),
             kept(ADDED_PARTITIONS),
             kept("The erasure begins once all nodes support it, and covers earlier deletions.", UPGRADE),
-            kept("Deletions after the time in `v_deletion` may be undone. Erase the old disks.", LOST_DISK),
+            conditional("Deletions after the time in `v_deletion` may be undone. Erase the old disks.", LOST_DISK),
             kept("`v_deletion` may show earlier times until the next erasure.", LOST_COMMITS, REBUILD),
             reset(
-                    "Deletions after the backup are undone, and the original's objects stay. `v_deletion` starts without times.",
+                    "Deletions after the backup are undone, and the original cluster's objects stay in its bucket. `v_deletion` starts without times.",
                     RESTORE),
             kept("Each cluster erases its own copy, and has its own `v_deletion`.", PROMOTION, FAILBACK),
-            reset("Deletions within the lag are undone, and the command prints its offsets.", FAILOVER),
+            reset(
+                    "Deletions that the link had not copied are undone, and the command prints the missing offsets.",
+                    FAILOVER),
             reset(
                     "A restore undoes deletions. The topic has no times in `v_deletion` until its first erasure.",
                     RESTORED_TOPIC),
-            kept("The row for deleted topics covers the old one.", RECREATED_TOPIC),
+            kept("In `v_deletion`, the row for deleted topics covers the old topic.", RECREATED_TOPIC),
             kept(
-                    "A time stands still while the erasure or compaction is off. Another bucket starts without times.",
+                    "The times in `v_deletion` do not advance while erasure or compaction is off. With another bucket, the view starts without times.",
                     OFF_AND_ON)),
     ACLS(
             "ACLs",
             Map.of("acl", RIGHTS, "restored-rights", NOT_RESTORED),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
-            kept(
+            conditional(
                     "If no node can verify them, the cluster serves only super users until you confirm them.",
                     LOST_COMMITS,
                     REBUILD),
@@ -233,10 +273,10 @@ public enum StateKind {
                     RIGHTS),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
-            kept("As for ACLs.", LOST_COMMITS, REBUILD),
+            conditional("As for ACLs.", LOST_COMMITS, REBUILD),
             reset("As for ACLs.", RESTORE),
             reset(
-                    "Each cluster has its own. `link check` lists the source's users and quotas.",
+                    "Each cluster has its own. `link check` lists the source cluster's users and quotas.",
                     PROMOTION,
                     FAILOVER,
                     FAILBACK)),
@@ -247,7 +287,7 @@ public enum StateKind {
             kept(UPGRADE, LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             kept("The nodes write them back.", LOST_COMMITS, REBUILD),
             reset("Those of the backup, which cover its records. The report counts them.", RESTORE),
-            kept("If the link has `--source-registry-url`.", PROMOTION, FAILBACK),
+            conditional("Schemas are copied only if the link has `--source-registry-url`.", PROMOTION, FAILBACK),
             reset(
                     "Those of the last seconds may be missing. Their ids are not reused, so their records fail to decode.",
                     FAILOVER)),
@@ -288,29 +328,35 @@ public enum StateKind {
                     ADDED_PARTITIONS,
                     RECREATED_TOPIC,
                     OFF_AND_ON),
-            reset("Paused, which the report says. Encrypted credentials need the original's key.", RESTORE)),
+            reset(
+                    "Links are paused, as the report says. Encrypted credentials need the original cluster's key.",
+                    RESTORE)),
     POSITIONS(
-            "SQL positions in an attached database",
-            Map.of("restored-topic", RESTORED),
-            kept("[Move them](../manage/restore-topic.md#positions-in-an-applications-database).", RESTORED_TOPIC),
+            "SQL-stored offsets in an application database",
+            Map.of("restored-topic", RESTORED, "deleted-name", RESTORED),
+            kept(
+                    "The relay [moves them](../manage/backup-and-restore.md#offsets-in-an-applications-database).",
+                    RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, ADDED_PARTITIONS, OFF_AND_ON),
-            kept("A consumer that passes leader epochs detects the lost records.", LOST_DISK),
+            conditional("Only a consumer that passes leader epochs detects the lost records.", LOST_DISK),
             reset(
                     "Lowered to the end of the remaining records. `rowlock doctor` or `move_positions` lists each one.",
                     RESTORE,
                     FAILOVER),
             kept(
-                    "[Move them](../deploy/standby-databases.md#move-the-positions), as after a failover.",
+                    "[Move them](../deploy/standby-cluster.md#move-the-positions), as after a failover.",
                     PROMOTION,
                     FAILBACK),
-            rejected("A consumer that passes the topic id fails with `RL002`.", RECREATED_TOPIC)),
+            kept("The new topic continues the offsets of the deleted one.", RECREATED_TOPIC)),
     OUTBOX(
-            "outbox rows and scheduled records in an attached database",
+            "outbox rows and scheduled records in an application database",
             Map.of(),
-            kept("Rows are parked while the topic is missing, unless the relay creates it again.", RESTORED_TOPIC),
+            kept(
+                    "Rows wait if the topic has SQL consumers. Otherwise they are set aside in `v_outbox_parked`, unless the relay re-creates the topic.",
+                    RESTORED_TOPIC),
             kept(UPGRADE, PROMOTION, FAILBACK, ADDED_PARTITIONS, RECREATED_TOPIC, OFF_AND_ON),
             kept(
-                    "Waiting rows are relayed. A batch whose outcome is unknown is parked.",
+                    "Waiting rows are relayed. A batch whose outcome is unknown is set aside in `v_outbox_parked`.",
                     LOST_DISK,
                     LOST_COMMITS,
                     REBUILD,
@@ -321,28 +367,28 @@ public enum StateKind {
             Map.of(),
             kept(RESTORED_TOPIC),
             kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, ADDED_PARTITIONS, OFF_AND_ON),
-            reset("The table drops the lost records, and parks a notice.", LOST_DISK),
-            kept(
-                    "It keeps the values of lost records, and parks a notice. In the mode `all`, it waits for an operator.",
+            reset("The table drops the lost records. Rowlock adds a warning to `v_sink_parked`.", LOST_DISK),
+            conditional(
+                    "The table keeps the values of lost records, and Rowlock adds a warning to `v_sink_parked`. In the mode `all`, the table waits for an operator.",
                     RESTORE,
                     FAILOVER),
             rejected("The table keeps its rows, and waits for an operator.", RECREATED_TOPIC)),
     INBOXES(
-            "inboxes in an attached database",
+            "inboxes in an application database",
             Map.of(),
             kept(UPGRADE, LOST_COMMITS, REBUILD, PROMOTION, FAILBACK, OFF_AND_ON),
             kept(
-                    "Lost records that it has read still take effect. It parks a notice, and continues with the new ones.",
+                    "Workers still process records already in the inbox, even if the topic has lost them. Rowlock adds a warning to `v_sink_parked` and continues with new records.",
                     LOST_DISK,
                     RESTORE,
                     FAILOVER),
-            kept(
-                    "It reads them from their start. A key that moves keeps its order only if the inbox has no lag.",
+            conditional(
+                    "The inbox reads the new partitions from their start. A key that moves to one of them keeps its order only if the inbox has no lag.",
                     ADDED_PARTITIONS),
-            kept(
-                    "If it has read a re-created topic meanwhile, it skips to the restored end, and parks a notice.",
+            conditional(
+                    "If the inbox has read a re-created topic meanwhile, it skips to the restored end. Rowlock then adds a warning to `v_sink_parked`.",
                     RESTORED_TOPIC),
-            kept("It keeps its records, and continues at the start of the new topic.", RECREATED_TOPIC)),
+            kept("The inbox keeps its records, and continues at the start of the new topic.", RECREATED_TOPIC)),
     NODES(
             "nodes, the balancer and the cluster secret",
             Map.of(
@@ -392,7 +438,9 @@ public enum StateKind {
             Map.of("topic-restore", NOT_UPLOADED),
             kept(RESTORED_TOPIC),
             kept(LOST_DISK, ADDED_PARTITIONS, RECREATED_TOPIC),
-            kept("Until all nodes are upgraded, a deletion saves nothing beyond the last manifest.", UPGRADE),
+            conditional(
+                    "Until all nodes are upgraded, a deleted topic can be restored only as of the last backup.",
+                    UPGRADE),
             reset(
                     "A running restore fails, and you repeat it. `rowlock doctor` lists a restore with older group offsets.",
                     LOST_COMMITS,
@@ -403,7 +451,7 @@ public enum StateKind {
                     OFF_AND_ON)),
     BACKUPS(
             "backups and reported losses",
-            Map.of("backup", NOT_UPLOADED, "restored-from", RESTORED, "loss", RESTORED),
+            Map.of("backup", NOT_UPLOADED, "backup-problem", NOT_UPLOADED, "restored-from", RESTORED, "loss", RESTORED),
             kept(RESTORED_TOPIC),
             kept(
                     UPGRADE,
@@ -417,7 +465,7 @@ public enum StateKind {
                     RECREATED_TOPIC,
                     OFF_AND_ON),
             reset(
-                    "The restored cluster begins with one backup, whose prefix the command prints. The original's stay.",
+                    "The restored cluster begins with one backup, whose prefix the command prints. The original cluster's backups stay.",
                     RESTORE));
 
     private final String title;

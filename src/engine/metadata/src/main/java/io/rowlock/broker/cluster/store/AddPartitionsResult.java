@@ -11,4 +11,7 @@ public sealed interface AddPartitionsResult {
 
     /** There is no topic with this id (any more). */
     record Unknown() implements AddPartitionsResult {}
+
+    /** Nothing was added, because the offsets of these groups would exceed {@link NewPartitions#OFFSETS_MAX}. */
+    record TooManyOffsets(int groups) implements AddPartitionsResult {}
 }

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.store;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -90,6 +91,9 @@ public interface MetadataStore {
     /** Deletes topics with their partitions and configuration; one result per id, in the same order. */
     CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds);
 
+    /** Also stores the names of those that it deletes, in the same transaction. */
+    CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds, List<DeletedName> names);
+
     /**
      * Changes topic and broker configs. Returns one independent result per change, in the same order. Each
      * {@link ConfigChange.Edit} runs under the cluster lock, so no update is lost. A change without effect creates no
@@ -134,4 +138,9 @@ public interface MetadataStore {
 
     /** Reports the store's own problems and risks, as of its latest response. */
     default void report(AlertSink alerts) {}
+
+    /** The database's latest error in any statement of this node, or null if there has been none for a minute. */
+    default @Nullable String recentError() {
+        return null;
+    }
 }

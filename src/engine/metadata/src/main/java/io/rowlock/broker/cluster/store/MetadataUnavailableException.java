@@ -10,4 +10,9 @@ public class MetadataUnavailableException extends RuntimeException {
     public MetadataUnavailableException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
+
+    /** The message for a response. It leaves out PostgreSQL's errors, which can name hosts and quote rows. */
+    public String clientMessage() {
+        return "The metadata store is unavailable. Try again.";
+    }
 }

@@ -8,8 +8,16 @@ import java.util.UUID;
  *
  * @param countBefore the expected partition count. Nothing is added if the topic has another
  * @param replicas the node ids of each new partition, in index order. The first is the preferred leader
+ * @param initializesOffsets whether each group with offsets in the topic gets the first offset of each new partition
  */
-public record NewPartitions(UUID topicId, int countBefore, List<List<Integer>> replicas) {
+public record NewPartitions(UUID topicId, int countBefore, List<List<Integer>> replicas, boolean initializesOffsets) {
+
+    /** The most offsets that one transaction initializes. It holds the cluster lock meanwhile. */
+    public static final int OFFSETS_MAX = 50_000;
+
+    public NewPartitions(UUID topicId, int countBefore, List<List<Integer>> replicas) {
+        this(topicId, countBefore, replicas, false);
+    }
 
     public NewPartitions {
         replicas = replicas.stream().map(List::copyOf).toList();
@@ -18,5 +26,9 @@ public record NewPartitions(UUID topicId, int countBefore, List<List<Integer>> r
     /** The partition count after the change. */
     public int countAfter() {
         return countBefore + replicas.size();
+    }
+
+    public NewPartitions withOffsets() {
+        return new NewPartitions(topicId, countBefore, replicas, true);
     }
 }

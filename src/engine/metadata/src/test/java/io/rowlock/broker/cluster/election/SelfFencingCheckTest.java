@@ -11,15 +11,18 @@ import io.rowlock.broker.cluster.membership.ControlledShutdownTest;
 import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.ForwardingStore;
+import io.rowlock.broker.cluster.store.LeaseRenewal;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.MetadataUnavailableException;
 import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
+import io.rowlock.broker.cluster.store.RollCallException;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,9 @@ class SelfFencingCheckTest {
     private static final class Line extends ForwardingStore {
         boolean cut;
 
+        @Nullable
+        RuntimeException renewalFailure;
+
         Line(MetadataStore store) {
             super(store);
         }
@@ -41,6 +47,13 @@ class SelfFencingCheckTest {
             return cut
                     ? CompletableFuture.failedFuture(new MetadataUnavailableException("cut", new Exception("cut")))
                     : super.register(node);
+        }
+
+        @Override
+        public CompletionStage<LeaseRenewal> renewLease(int nodeId, long brokerEpoch, Duration ttl) {
+            return renewalFailure == null
+                    ? super.renewLease(nodeId, brokerEpoch, ttl)
+                    : CompletableFuture.failedFuture(renewalFailure);
         }
     }
 
@@ -81,5 +94,22 @@ class SelfFencingCheckTest {
         fenceWithoutRejoin();
         time.advance(TTL.multipliedBy(10));
         assertThat(verdicts.mayBeFenced()).isFalse();
+    }
+
+    @Test
+    void aRollCallIsNoIsolationEvenIfNoPeerResponds() {
+        Wait.result(cluster.register(node(2, new UUID(2, 2))));
+        line.renewalFailure = new RollCallException(cluster.rollCall());
+        time.advance(TTL.plusSeconds(5));
+        assertThat(verdicts.mayBeFenced()).isFalse();
+        assertThat(member.describeExpiry()).contains("so elections and topic changes wait");
+
+        verdicts.onMembershipResponse(2, false);
+        assertThat(verdicts.mayBeFenced()).isTrue();
+
+        line.renewalFailure = new MetadataUnavailableException("cut", null);
+        time.advance(TTL.plusSeconds(5));
+        assertThat(verdicts.mayBeFenced()).isTrue();
+        assertThat(member.describeExpiry()).contains("so offset commits, elections");
     }
 }

@@ -2,8 +2,11 @@ package io.rowlock.broker.cluster.rollcall;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.alert.AlertSink;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -32,6 +35,9 @@ class RollCallCheckTest {
             point-in-time recovery,        AUTO,     true,  same,  2,  false, true
             hidden WAL timeline,           AUTO,     true,  same,  '', false, true
             replicated storage,            LOSSLESS, false, same,  2,  false, false
+            promoted read replica,         LOSSLESS, false, same,  2,  true,  true
+            standby on replicated storage, LOSSLESS, true,  same,  2,  true,  false
+            storage without WAL timeline,  LOSSLESS, false, same,  '', false, false
             dump on replicated storage,    LOSSLESS, true,  other, 1,  false, true
             restart that may lose commits, LOSSY,    true,  same,  1,  false, true
             """)
@@ -70,5 +76,22 @@ class RollCallCheckTest {
         RollCall call = new RollCallCheck(before(synchronous), new Incarnation("same", "2", NOW, false), false, NOW)
                 .answer(crashed, Map.of(1, new UUID(1, 1)), false);
         assertThat(call.endsInDoubt()).isEqualTo(!synchronous);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHiddenWalTimelineIsARiskUntilTheSettingIsChanged(boolean synchronous) {
+        Incarnation server = new Incarnation("same", "", NOW, synchronous);
+        RollCallCheck check = new RollCallCheck(RollCall.ended(server), server, false, NOW);
+        List<String> risks = new ArrayList<>();
+        AlertSink sink = (kind, topic, message, details) -> risks.add(message);
+
+        check.report(sink, FailoverMode.LOSSLESS);
+        assertThat(risks).isEmpty();
+        check.report(sink, FailoverMode.AUTO);
+        assertThat(risks)
+                .singleElement()
+                .asString()
+                .contains("each of its restarts", "rowlock.database.failover=lossless");
     }
 }

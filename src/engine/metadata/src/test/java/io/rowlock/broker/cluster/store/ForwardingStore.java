@@ -2,6 +2,7 @@ package io.rowlock.broker.cluster.store;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.MetadataDelta;
+import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.SavedOffset;
 import io.rowlock.broker.cluster.undo.TopicRestore;
@@ -49,6 +50,11 @@ public abstract class ForwardingStore implements MetadataStore {
     @Override
     public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds) {
         return store.deleteTopics(topicIds);
+    }
+
+    @Override
+    public CompletionStage<List<DeleteTopicResult>> deleteTopics(List<UUID> topicIds, List<DeletedName> names) {
+        return store.deleteTopics(topicIds, names);
     }
 
     @Override

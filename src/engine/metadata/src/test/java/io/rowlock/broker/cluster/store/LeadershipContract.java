@@ -4,11 +4,14 @@ import static io.rowlock.broker.cluster.store.MetadataStoreContract.TTL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataDelta;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.store.IsrChange.Member;
 import io.rowlock.broker.cluster.store.IsrChangeResult.Altered;
 import io.rowlock.broker.cluster.store.IsrChangeResult.Reason;
@@ -17,6 +20,7 @@ import io.rowlock.broker.cluster.store.RegistrationResult.Registered;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +28,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -318,6 +324,33 @@ public abstract class LeadershipContract {
         // Who was in sync before is not any more.
         join(1);
         assertIs(now(id), 3, 2, 3);
+    }
+
+    @Test
+    void eachUncleanElectionIsALossOfItsOwnWithAllPartitions() {
+        Wait.result(store().updateEntries(entries -> {
+            entries.update(
+                    FeatureLevels.FINALIZED, Map.of(List.of(Feature.RECOVERY.featureName()), List.of("1")), Set.of());
+            return true;
+        }));
+        join(1, 2);
+        List<Integer> indexes = IntStream.range(0, 300).boxed().toList();
+        UUID topic = create(Collections.nCopies(indexes.size(), List.of(1, 2)));
+        Wait.result(store().releaseLease(2, epoch(2)));
+        for (int leader = 1; leader <= 2; leader++) {
+            Wait.result(store().releaseLease(leader, epoch(leader)));
+            join(3 - leader);
+            Wait.result(leadership()
+                    .elect(
+                            ElectionType.UNCLEAN,
+                            indexes.stream()
+                                    .map(index -> new PartitionId(topic, index))
+                                    .collect(Collectors.toSet())));
+        }
+        assertThat(image().entries().get(Loss.STORED)).hasSize(2).allSatisfy((id, loss) -> {
+            assertThat(loss.id()).isEqualTo(id);
+            assertThat(loss.describe()).endsWith(indexes.toString());
+        });
     }
 
     // A stop by plan

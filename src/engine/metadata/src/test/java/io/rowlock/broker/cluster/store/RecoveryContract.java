@@ -172,15 +172,44 @@ public abstract class RecoveryContract<S extends MetadataStore & LeadershipStore
         assertThat(two.recovering().replicas()).isEmpty();
     }
 
-    @Test
-    void aTopicThatItsPredecessorReplacesIsALoss() {
-        Node one = join(1);
-        UUID deleted = one.create(1).topicId();
-        Wait.result(one.store.updateEntries(entries -> {
+    private void enableLosses(Node node) {
+        Wait.result(node.store.updateEntries(entries -> {
             entries.update(
                     FeatureLevels.FINALIZED, Map.of(List.of(Feature.RECOVERY.featureName()), List.of("1")), Set.of());
             return true;
         }));
+    }
+
+    @Test
+    void aLossNamesItsTimeAndTheTopicsThatAUserMayDescribe() {
+        Node one = join(1);
+        enableLosses(one);
+        UUID deleted = new UUID(0, 7);
+        one.create(1);
+        Wait.result(
+                one.store.createTopics(List.of(new NewTopic(deleted, "drafts", false, List.of(List.of(1)), Map.of()))));
+        Runnable restore = backUp();
+        Wait.result(one.store.deleteTopics(List.of(deleted)));
+        Wait.result(one.store.createTopics(
+                List.of(new NewTopic(new UUID(0, 8), "salaries", false, List.of(List.of(1)), Map.of()))));
+        one.follow();
+        restore.run();
+
+        assertThat(Loss.in(one.look())).singleElement().satisfies(loss -> {
+            assertThat(loss.describe())
+                    .containsPattern("T\\d\\d:\\d\\d")
+                    .doesNotContain("version", "salaries", "drafts");
+            assertThat(loss.describe(topic -> true, group -> false))
+                    .contains("lost all committed offsets: salaries.", "are back: drafts.");
+            assertThat(loss.describe("drafts"::equals, group -> true)).doesNotContain("salaries");
+        });
+    }
+
+    @Test
+    void aTopicThatItsPredecessorReplacesIsALoss() {
+        Node one = join(1);
+        UUID deleted = one.create(1).topicId();
+        enableLosses(one);
         Runnable restore = backUp();
         String name = Objects.requireNonNull(one.look().topic(deleted)).name();
         Wait.result(one.store.deleteTopics(List.of(deleted)));

@@ -6,6 +6,7 @@ import io.rowlock.broker.partition.AppendOutcome;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionAppend;
 import io.rowlock.broker.partition.PartitionView;
+import io.rowlock.broker.partition.metrics.TopicWriter;
 import io.rowlock.log.producer.ActiveProducer;
 import io.rowlock.ports.Clock;
 import io.rowlock.protocol.ErrorCode;
@@ -105,6 +106,7 @@ final class ConditionalAppend {
         long deadline = clock.monotonicNanos() + REPLICATION_TIMEOUT.toNanos();
         PartitionAppend append =
                 new PartitionAppend(partition, records, PartitionAppend.ACKS_ALL, deadline, this::appended);
+        append.setWriter(TopicWriter.OUTBOX);
         partition.owner().append(List.of(append), Runnable::run);
     }
 

@@ -5,6 +5,7 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.outbox.source.InboxStatus;
 import io.rowlock.broker.outbox.source.Sink;
 import java.time.Duration;
+import java.util.List;
 
 /** Names the problems of an inbox. */
 final class InboxAlerts {
@@ -32,19 +33,22 @@ final class InboxAlerts {
                     name + " has a record that has been due for "
                             + inbox.overdue().toMinutes() + " minutes.");
         }
-        if (inbox.held().count() > 0) {
-            alerts.report(AlertKind.INBOX_KEYS_HELD, sink.topic(), name + " holds " + describe(inbox.held()));
-        }
-        if (inbox.waiting().count() > 0) {
-            alerts.report(AlertKind.INBOX_KEYS_WAITING, sink.topic(), name + " retries " + describe(inbox.waiting()));
-        }
+        report(alerts, AlertKind.INBOX_KEYS_HELD, sink.topic(), name + " holds ", inbox.held());
+        report(alerts, AlertKind.INBOX_KEYS_WAITING, sink.topic(), name + " retries ", inbox.waiting());
     }
 
     /** Producers choose the keys, so they must not control an operator's terminal. */
-    private static String describe(InboxStatus.FailedKeys keys) {
-        return keys.count()
-                + (keys.count() == 1 ? " key." : " keys.")
-                + AlertSink.RECORDS
-                + keys.first().replaceAll("\\p{Cc}+", " ");
+    private static void report(
+            AlertSink alerts, AlertKind kind, String topic, String subject, InboxStatus.FailedKeys keys) {
+        if (keys.count() > 0) {
+            alerts.report(
+                    kind,
+                    topic,
+                    subject + keys.count() + (keys.count() == 1 ? " key." : " keys."),
+                    List.of(new AlertSink.Detail(
+                            AlertSink.Right.READ_TOPIC,
+                            topic,
+                            "First records: " + keys.first().replaceAll("\\p{Cc}+", " "))));
+        }
     }
 }

@@ -30,8 +30,8 @@ final class IntakeRecords implements RecordMapper {
 
     private static final Instant DUE_MAX = Instant.parse("9999-12-31T23:59:59.999Z");
 
-    /** The years 2001 to 2286 in seconds. As milliseconds, such a time would be due at once. */
-    private static final Pattern SECONDS = Pattern.compile("[1-9][0-9]{9}");
+    /** As milliseconds, such a number is a time before September 2001, and would be due at once. */
+    private static final Pattern SECONDS_OR_DELAY = Pattern.compile("0*[1-9][0-9]{0,11}");
 
     private final int intakePartitions;
     private final boolean keepsPartitions;
@@ -97,8 +97,8 @@ final class IntakeRecords implements RecordMapper {
     private static long millis(String text) {
         String invalid = "The header " + DUE + " is '" + text
                 + "': send milliseconds since 1970, or a time such as 2030-01-31T12:00:00Z, up to the year 9999";
-        if (SECONDS.matcher(text).matches()) {
-            throw new IllegalArgumentException(invalid + ". This number looks like seconds");
+        if (SECONDS_OR_DELAY.matcher(text).matches()) {
+            throw new IllegalArgumentException(invalid + ". This number looks like seconds, or like a delay");
         }
         Instant due;
         try {

@@ -9,6 +9,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.loss.Divergence;
 import io.rowlock.broker.cluster.loss.RestoredTopic;
+import io.rowlock.broker.cluster.undo.TopicStart;
 import io.rowlock.broker.outbox.source.OutboxRow;
 import io.rowlock.broker.outbox.source.PositionEpoch;
 import io.rowlock.broker.outbox.source.Sink;
@@ -31,7 +32,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the results of one read into changes, and into the positions after exactly those changes. Not thread-safe. */
+/**
+ * Turns the results of one read into changes, and into the positions after exactly those changes. Not thread-safe.
+ *
+ * <p>After a truncation, the leader may have no record of the sink's last epoch. It may then have the uncommitted end
+ * of an earlier epoch at offsets that the sink has passed. The position does not tell where that begins, and reading
+ * the earlier epoch again would repeat effects. The notice therefore says that the sink may have skipped records.
+ */
 final class SinkPlan {
     static final int RECORDS_MAX = 5_000;
 
@@ -56,7 +63,9 @@ final class SinkPlan {
     private final List<Divergence> restores;
     private final int recordsMax;
     private final long tombstoneMillis;
-    private boolean recreated;
+    /** Null unless the sink has yet to read from a re-created topic. */
+    private @Nullable TopicStart recreated;
+
     private int records;
     private long memory;
 
@@ -95,7 +104,7 @@ final class SinkPlan {
                     "Topic " + topic.name() + " was re-created: call rowlock.dematerialize, empty the table,"
                             + " and call rowlock.materialize again. If its deletion was a mistake, run rowlock topic restore --replace instead");
         } else {
-            recreated = true;
+            recreated = TopicStart.of(topic.configs());
             noteSkipped(sink, "The topic was re-created, and the sink starts at its beginning");
         }
     }
@@ -115,7 +124,10 @@ final class SinkPlan {
 
     /** Clients often create a deleted topic again. Until the sink reads from that one, it keeps the positions that a restore would need. */
     boolean keepsFormerPositions() {
-        return recreated && changes.positions().values().stream().allMatch(each -> each.nextOffset() <= 0);
+        TopicStart first = recreated;
+        return first != null
+                && changes.positions().entrySet().stream()
+                        .allMatch(each -> each.getValue().nextOffset() <= first.offset(each.getKey()));
     }
 
     /** A partition that was added after the backup begins at offset 0 if it is added again. */

@@ -5,6 +5,7 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.RelayEnvironment;
+import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.Sink;
 import io.rowlock.broker.outbox.source.SinkStore;
 import io.rowlock.ports.async.OutageLogger;
@@ -42,6 +43,9 @@ public final class SinkRunner {
     private final RelayEnvironment environment;
     private final Executor thread;
     private final OutageLogger outage;
+    /** Takes the failures while this node has had no work in the cluster's database, whose operator may not use this feature. */
+    private final OutageLogger idleOutage;
+
     private final LongAdder parkedRecords = new LongAdder();
     private final AtomicBoolean active = new AtomicBoolean();
 
@@ -63,6 +67,9 @@ public final class SinkRunner {
         this.environment = environment;
         this.thread = thread;
         this.outage = new OutageLogger(environment.clock(), LOG, "Serving the sinks of outbox " + name);
+        this.idleOutage = name.equals(OutboxSource.CLUSTER)
+                ? new OutageLogger(environment.clock(), LOG, "Polling the cluster's database")
+                : outage;
     }
 
     /** Starts the rounds, or ends them after the current one. An inactive runner needs no timer and no connection. */
@@ -99,11 +106,13 @@ public final class SinkRunner {
                         (pause, failure) -> {
                             if (failure == null) {
                                 outage.succeeded();
+                                idleOutage.succeeded();
                                 problems = sessions.values().stream()
                                         .filter(SinkSession::hasProblem)
                                         .count();
                             } else {
-                                outage.failed(failure);
+                                boolean idle = sessions.isEmpty();
+                                (idle ? idleOutage : outage).failed(failure);
                                 problems = Math.max(1, sessions.size());
                             }
                             if (failure == null && pause.isZero()) {

@@ -1,9 +1,12 @@
 package io.rowlock.broker.outbox.source;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.consumer.ConsumerProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -35,9 +38,10 @@ public interface OutboxSource {
      *
      * @param rows the rows that are neither confirmed nor parked. The source may stop counting at a limit
      * @param age the age of the oldest of them
+     * @param exposedFunctions the names of the functions that any role may call although they need a grant, or empty
      */
-    record Backlog(long rows, Duration age, long parkedRows) {
-        public static final Backlog NONE = new Backlog(0, Duration.ZERO, 0);
+    record Backlog(long rows, Duration age, long parkedRows, String exposedFunctions) {
+        public static final Backlog NONE = new Backlog(0, Duration.ZERO, 0, "");
     }
 
     /**
@@ -77,6 +81,16 @@ public interface OutboxSource {
 
     /** The next positions in the order of their keys. Empty at the end, and for the cluster's own database, whose positions a restore sets. */
     CompletionStage<List<ConsumerPosition>> positionsAfter(@Nullable ConsumerPosition last);
+
+    /** Finds the consumers of topics that are about to be deleted. It may be called between any two other calls, also without the lease. */
+    CompletionStage<TopicConsumers> consumersOf(Set<String> topics);
+
+    /**
+     * Reads the progress of these topics' sinks, and of their positions in an attached database. It may be called like {@link #consumersOf}.
+     *
+     * @param name of this source
+     */
+    CompletionStage<List<ConsumerProgress>> progress(String name, List<TopicInfo> topics);
 
     /** Sets each position to an offset, unless it has changed since it was read. */
     CompletionStage<Void> resetPositions(Map<ConsumerPosition, Long> offsets);

@@ -3,6 +3,10 @@ package io.rowlock.broker.outbox.source;
 /**
  * Encodes what a sink knows about the leader epoch of the record before its position: the epoch itself, nothing, or an upper bound if
  * it has not read that record. A bound is below -1, so that a node of 1.0.0 treats it as unknown.
+ *
+ * <p>A sink has not read the record if it is deleted, if the sink was given a start offset, or if the topic was
+ * promoted or restored. A bound is not compared for equality, because a cleanly elected leader may still have deleted
+ * records of earlier epochs.
  */
 public final class PositionEpoch {
     public static final int UNKNOWN = -1;

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One compaction of one partition's log. Alternates between a cleaner thread for I/O and the partition's owner for
  * changes to the log. Always finishes, because closing the partition waits for it.
+ *
+ * <p>A compaction can take hours. Before each swap, the job therefore checks again that all replicas are in the ISR if
+ * it has removed tombstones or markers.
  */
 final class CompactionJob {
 

@@ -249,7 +249,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         CleanerSettings now = settings.get();
         OffsetMap offsets = new OffsetMap(
                 now.keyBytesPerThread(), now.keyLoadFactor(), new KeyHash(random.nextLong(), random.nextLong()));
-        return logs.compaction(input, range, config, offsets, now.bytesPerBuffer());
+        return logs.compaction(input, range, config.with(partition.hold()), offsets, now.bytesPerBuffer());
     }
 
     @Override

@@ -3,8 +3,10 @@ package io.rowlock.broker.partition.isr;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
 import io.rowlock.broker.cluster.store.LeadershipStore;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Batcher;
+import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,12 +44,19 @@ public final class AlterPartitionManager implements IsrChangeSender {
     private final IntSupplier clusterSize;
     private final LeadershipStore store;
     private final Scheduler scheduler;
+    private final OutageLogger outage;
     private final Batcher<Request> batcher =
             new Batcher<>(CHANGES_MAX, request -> request.change().partition(), Runnable::run, this::send);
 
     /** @param brokerEpoch supplies the node's current broker epoch */
     public AlterPartitionManager(
-            int nodeId, LongSupplier brokerEpoch, IntSupplier clusterSize, LeadershipStore store, Scheduler scheduler) {
+            int nodeId,
+            LongSupplier brokerEpoch,
+            IntSupplier clusterSize,
+            LeadershipStore store,
+            Clock clock,
+            Scheduler scheduler) {
+        this.outage = new OutageLogger(clock, LOG, "Changing the ISR of partitions");
         this.clusterSize = clusterSize;
         this.nodeId = nodeId;
         this.brokerEpoch = brokerEpoch;
@@ -73,6 +82,7 @@ public final class AlterPartitionManager implements IsrChangeSender {
     }
 
     private void onResponse(List<Request> batch, List<IsrChangeResult> results) {
+        outage.succeeded();
         batcher.resetBackoff();
         List<Request> stale = new ArrayList<>();
         for (int i = 0; i < batch.size(); i++) {
@@ -104,11 +114,7 @@ public final class AlterPartitionManager implements IsrChangeSender {
     }
 
     private void onFailure(List<Request> batch, @Nullable Throwable failure) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "Cannot change the ISR of {0} partitions: {1}. Retrying.",
-                batch.size(),
-                failure == null ? "no response" : failure.getMessage());
+        outage.failed(failure == null ? new IllegalStateException("no response") : failure);
         batcher.retry(batch.stream().map(Request::afterLostResponse).toList(), scheduler);
     }
 }

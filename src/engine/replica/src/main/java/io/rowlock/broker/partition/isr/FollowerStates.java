@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,8 @@ public final class FollowerStates {
 
     private final long leaderSinceNanos;
     private final Map<Integer, Follower> followers = new HashMap<>();
-    /** The maximum lag time, as passed to the last call of {@link #lagging}. */
-    private long lagNanosMax = Long.MAX_VALUE;
+    /** The maximum lag time by node, as passed to the last call of {@link #lagging}. */
+    private IntToLongFunction lagNanosMax = node -> Long.MAX_VALUE;
 
     /** @param leaderSinceNanos the start of the leader epoch, at which every follower counts as caught up */
     public FollowerStates(long leaderSinceNanos) {
@@ -150,16 +151,17 @@ public final class FollowerStates {
         return other - one > 0 ? other : one;
     }
 
-    private boolean lags(Follower follower, long leaderEnd, long nowNanos) {
-        return nowNanos - lastCaughtUpNanos(follower, leaderEnd) > lagNanosMax;
+    private boolean lags(int node, long leaderEnd, long nowNanos) {
+        return nowNanos - lastCaughtUpNanos(of(node), leaderEnd) > lagNanosMax.applyAsLong(node);
     }
 
     /** The followers among {@code nodes} that have not been caught up for more than {@code lagMax} nanoseconds. */
-    public List<Integer> lagging(List<Integer> nodes, int leader, long leaderEnd, long nowNanos, long lagMax) {
+    public List<Integer> lagging(
+            List<Integer> nodes, int leader, long leaderEnd, long nowNanos, IntToLongFunction lagMax) {
         lagNanosMax = lagMax;
         List<Integer> lagging = new ArrayList<>();
         for (int node : nodes) {
-            if (node != leader && lags(of(node), leaderEnd, nowNanos)) {
+            if (node != leader && lags(node, leaderEnd, nowNanos)) {
                 lagging.add(node);
             }
         }
@@ -174,7 +176,7 @@ public final class FollowerStates {
             if (node != leader
                     && follower != null
                     && follower.fetchOffset >= offset
-                    && !lags(follower, leaderEnd, nowNanos)
+                    && !lags(node, leaderEnd, nowNanos)
                     && !(follower.backingOff && nowNanos - follower.backoffUntilNanos < 0)) {
                 found.add(node);
             }

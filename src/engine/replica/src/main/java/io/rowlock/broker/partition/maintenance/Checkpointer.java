@@ -7,7 +7,9 @@ import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.PartitionKey;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
+import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.OutageLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +36,7 @@ public final class Checkpointer {
     private final Scheduler scheduler;
     private final Executor diskPool;
     private final Duration interval;
+    private final OutageLogger outage;
     /** The checkpoints that were written last. */
     private final Map<PartitionKey, Checkpoint> written = new ConcurrentHashMap<>();
 
@@ -42,9 +45,12 @@ public final class Checkpointer {
     public Checkpointer(
             ReplicaManager partitions,
             PartitionLogManager logs,
+            Clock clock,
             Scheduler scheduler,
             Executor diskPool,
             Duration interval) {
+        this.outage = new OutageLogger(clock, LOG, "Writing the checkpoints that shorten the recovery after a crash")
+                .periodic();
         this.partitions = partitions;
         this.logs = logs;
         this.scheduler = scheduler;
@@ -121,9 +127,7 @@ public final class Checkpointer {
     }
 
     private void finishRound(Map<PartitionKey, Checkpoint> checkpoints) {
-        if (!checkpoints.isEmpty()) {
-            write(checkpoints);
-        }
+        write(checkpoints);
         logs.checkpointJournalSoon();
         logs.closeIdleFiles();
         scheduler.schedule(interval, this::runRound);
@@ -131,14 +135,13 @@ public final class Checkpointer {
 
     private void write(Map<PartitionKey, Checkpoint> checkpoints) {
         try {
-            logs.writeCheckpoints(checkpoints);
-            written.putAll(checkpoints);
+            if (!checkpoints.isEmpty()) {
+                logs.writeCheckpoints(checkpoints);
+                written.putAll(checkpoints);
+            }
+            outage.succeeded();
         } catch (IOException e) {
-            LOG.log(
-                    System.Logger.Level.ERROR,
-                    "Cannot write the log checkpoints: {0}. No data is lost, but recovery after a crash takes"
-                            + " longer.",
-                    e.getMessage());
+            outage.failed(e);
         }
     }
 }

@@ -7,7 +7,6 @@ import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.remote.RemoteRange;
 import io.rowlock.broker.partition.reporting.RetentionReporter;
-import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.directory.LogDirectory;
 import io.rowlock.log.retention.ExpiryCheck;
@@ -15,7 +14,7 @@ import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.log.retention.TimestampValidationMarker;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.Scheduler;
-import io.rowlock.ports.async.Stages;
+import io.rowlock.ports.async.OutageLogger;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +22,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Periodically deletes the segments that are past retention. The check runs on a pool thread and reads the published
@@ -33,17 +34,19 @@ public final class RetentionTask {
     /** Limits the length of one task, because the pool is shared. */
     static final int PARTITIONS_PER_TASK = 500;
 
+    private static final Duration BUSY_DELAY = Duration.ofSeconds(1);
     private static final System.Logger LOG = System.getLogger(RetentionTask.class.getName());
 
     private final ReplicaManager partitions;
     private final LogDirectory directory;
     private final LogStartOffsetManager starts;
-    private final DiskReserve reserve;
     private final Clock clock;
     private final Scheduler scheduler;
     private final Executor readers;
     private final RetentionReporter reporter;
     private final Duration interval;
+    private final OutageLogger outage;
+    private final AtomicBoolean running = new AtomicBoolean();
     private volatile boolean stopped;
 
     /** @param readers a pool that may block on long reads */
@@ -51,7 +54,6 @@ public final class RetentionTask {
             ReplicaManager partitions,
             LogDirectory directory,
             LogStartOffsetManager starts,
-            DiskReserve reserve,
             Clock clock,
             Scheduler scheduler,
             Executor readers,
@@ -60,12 +62,12 @@ public final class RetentionTask {
         this.partitions = partitions;
         this.directory = directory;
         this.starts = starts;
-        this.reserve = reserve;
         this.clock = clock;
         this.scheduler = scheduler;
         this.readers = readers;
         this.reporter = reporter;
         this.interval = interval;
+        this.outage = new OutageLogger(clock, LOG, "Deleting expired records").periodic();
     }
 
     /** Starts the first round after {@code delay}. */
@@ -78,9 +80,21 @@ public final class RetentionTask {
         stopped = true;
     }
 
+    /** Runs an additional round for a full disk, unless one is running. It does not use the store. */
+    public void makeRoom() {
+        if (!stopped && running.compareAndSet(false, true)) {
+            readers.execute(() -> new Round(true).checkFrom(0));
+        }
+    }
+
     private void runRound() {
-        if (!stopped) {
-            readers.execute(() -> new Round().checkFrom(0));
+        if (stopped) {
+            return;
+        }
+        if (running.compareAndSet(false, true)) {
+            readers.execute(() -> new Round(false).checkFrom(0));
+        } else {
+            start(BUSY_DELAY);
         }
     }
 
@@ -90,7 +104,13 @@ public final class RetentionTask {
         private final long validatedSince =
                 TimestampValidationMarker.validatedSince(directory.disk(), directory.root());
         private final List<CompletableFuture<Void>> changes = new ArrayList<>();
+        private final boolean makesRoom;
         private boolean incomplete;
+        private volatile @Nullable Exception failed;
+
+        Round(boolean makesRoom) {
+            this.makesRoom = makesRoom;
+        }
 
         void checkFrom(int from) {
             int to = Math.min(all.size(), from + PARTITIONS_PER_TASK);
@@ -102,8 +122,11 @@ public final class RetentionTask {
             if (to < all.size()) {
                 readers.execute(() -> checkFrom(to));
             } else {
-                CompletionStage<Void> done = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new));
-                done.thenComposeAsync(applied -> reporter.report(), readers).thenRun(this::end);
+                CompletionStage<Void> done = CompletableFuture.allOf(changes.toArray(CompletableFuture[]::new))
+                        .thenRun(this::conclude);
+                if (!makesRoom) {
+                    done.thenComposeAsync(applied -> reporter.report(), readers).thenRun(this::end);
+                }
             }
         }
 
@@ -119,31 +142,38 @@ public final class RetentionTask {
             try {
                 long firstRetained = partition.settings().remote().tiered()
                         ? firstLocalOffset(partition, view, log, expiry)
-                        : log.firstRetainedOffset(retention, view.highWatermark(), clock.wallMillis(), expiry);
+                        : firstRetainedOffset(retention, view, log, expiry);
                 incomplete |= expiry.isIncomplete();
                 if (firstRetained != log.firstSegmentOffset()) {
                     changes.add(starts.dropSegmentsBefore(partition, log, firstRetained)
                             .toCompletableFuture()
                             .exceptionally(failure -> {
-                                logFailure(partition, failure);
+                                onFailure(partition, failure);
                                 return null;
                             }));
                 }
             } catch (IOException | RuntimeException e) {
                 if (partition.view().snapshot() == log) {
-                    logFailure(partition, e);
+                    onFailure(partition, e);
                 }
             }
         }
 
         /**
-         * A follower adopts the leader's log start, because its own defaults or clock may expire records that the leader retains. On a
-         * full disk it stops fetching and receives no log start, so only its own limits can make room.
+         * Full followers keep the high watermark inside an expired segment, and have no space for the rest of it. A log start at the high
+         * watermark lets them delete their part, and catch up.
          */
+        private long firstRetainedOffset(
+                RetentionConfig limits, PartitionView view, LogSnapshot log, ExpiryCheck expiry) throws IOException {
+            long committed = view.highWatermark();
+            long end = makesRoom && committed > log.startOffset() ? log.endOffset() : committed;
+            long first = log.firstRetainedOffset(limits, end, clock.wallMillis(), expiry);
+            return end == committed ? first : Math.min(first, committed);
+        }
+
+        /** A follower adopts the leader's log start, because its own defaults or clock may expire records that the leader retains. */
         private RetentionConfig limitsOf(Partition partition, PartitionView view) {
-            return view.status() == PartitionView.Status.LEADING || reserve.lacksSpace()
-                    ? partition.settings().log().retention()
-                    : RetentionConfig.KEEP_ALL;
+            return view.status() == PartitionView.Status.LEADING ? partition.retention() : RetentionConfig.KEEP_ALL;
         }
 
         /** Only the leader evicts, because a follower's log may have diverged from the bucket. Followers adopt its local start. */
@@ -157,27 +187,32 @@ public final class RetentionTask {
             RemoteRange remote = partition.remote().range(partition, log);
             long evictable =
                     config.copyDisabled() ? Long.MAX_VALUE : Math.max(remote.evictableEnd(), log.startOffset());
-            RetentionConfig limits =
-                    config.copyDisabled() ? partition.settings().log().retention() : config.local();
+            RetentionConfig limits = config.copyDisabled() ? partition.retention() : config.local();
             long first = log.firstRetainedOffset(
                     limits, Math.min(view.highWatermark(), evictable), clock.wallMillis(), expiry);
             long deleted = Math.min(remote.deletedEnd(), view.highWatermark());
             return deleted > log.startOffset() ? Math.max(first, deleted) : first;
         }
 
+        private void onFailure(Partition partition, Throwable cause) {
+            failed = new IOException("in partition " + partition.key() + ", " + OutageLogger.reason(cause), cause);
+        }
+
+        private void conclude() {
+            Exception last = failed;
+            if (last == null) {
+                outage.succeeded();
+            } else {
+                outage.failed(last);
+            }
+            running.set(false);
+        }
+
         private void end() {
             if (!stopped) {
-                start(incomplete ? Duration.ZERO : interval);
+                boolean retries = failed != null && OutageLogger.LASTING.compareTo(interval) < 0;
+                start(incomplete ? Duration.ZERO : retries ? OutageLogger.LASTING : interval);
             }
         }
-    }
-
-    private static void logFailure(Partition partition, Throwable failure) {
-        Throwable cause = Stages.cause(failure);
-        LOG.log(
-                System.Logger.Level.ERROR,
-                "Cannot delete old records of partition {0}: {1}. Retrying at the next retention check.",
-                partition.key(),
-                cause == null ? failure : cause.getMessage());
     }
 }

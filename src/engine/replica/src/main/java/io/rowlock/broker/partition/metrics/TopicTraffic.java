@@ -3,7 +3,7 @@ package io.rowlock.broker.partition.metrics;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * The client traffic counters of one topic on this node, without replication. Thread-safe; does not lock or allocate.
+ * The client traffic counters of one topic on this node, without replication. Thread-safe; the totals do not lock or allocate.
  */
 public final class TopicTraffic {
 
@@ -11,6 +11,7 @@ public final class TopicTraffic {
     private final LongAdder recordsIn = new LongAdder();
     private final LongAdder bytesIn = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
+    private final TopicWriters writers = new TopicWriters();
 
     TopicTraffic(String topic) {
         this.topic = topic;
@@ -18,6 +19,10 @@ public final class TopicTraffic {
 
     String topic() {
         return topic;
+    }
+
+    public TopicWriters writers() {
+        return writers;
     }
 
     public void recordIn(long records, int bytes) {

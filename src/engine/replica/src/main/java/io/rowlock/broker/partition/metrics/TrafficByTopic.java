@@ -32,6 +32,17 @@ public final class TrafficByTopic {
         return topics.computeIfAbsent(topicId, id -> new TopicTraffic(name));
     }
 
+    /** Ends an interval of this length for the writers of all topics. */
+    public void sampleWriters(double seconds) {
+        topics.values().forEach(traffic -> traffic.writers().sample(seconds));
+    }
+
+    /** Returns the records per second of a topic's recent writers. */
+    public Map<TopicWriter, Double> writersOf(UUID topicId) {
+        TopicTraffic traffic = topics.get(topicId);
+        return traffic == null ? Map.of() : traffic.writers().rates();
+    }
+
     /** Removes a deleted topic. */
     public synchronized void remove(UUID topicId) {
         TopicTraffic last = topics.remove(topicId);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Stops appends before the disk is full. The reserve stays free for indexes, checkpoints, compaction output, and a
- * PostgreSQL in the same directory.
+ * PostgreSQL in the same directory. Only followers in an ISR may use half of it.
  *
  * <p>A periodic check of the free space sets a budget. Appends count against it without a system call. Thread-safe.
  */
@@ -40,8 +40,11 @@ public final class DiskReserve {
 
     private static final Duration DISK_FULL_LOG_INTERVAL = Duration.ofMinutes(1);
 
-    /** Much longer than a follower waits between two attempts to append. */
-    private static final Duration SHORTAGE_MEMORY = Duration.ofSeconds(30);
+    /** Longer than a follower waits between two attempts to append. */
+    private static final Duration SHORTAGE_MEMORY = Duration.ofSeconds(2);
+
+    /** Limits the fetches that are discarded for lack of space to 10 MB/s. */
+    private static final long NANOS_PER_DISCARDED_BYTE = 100;
 
     private final Disk disk;
     private final Path directory;
@@ -57,11 +60,13 @@ public final class DiskReserve {
     private final AtomicLong largestRejected = new AtomicLong();
     private final AtomicBoolean checkRequested = new AtomicBoolean();
     private final AtomicLong diskFullLoggedNanos;
+    private final AtomicLong refetchNanos;
 
     /** The limit for {@link #totalReservedBytes}, and the value at which the disk is checked early. */
     private volatile long limit;
 
     private volatile long recheckThreshold;
+    private volatile long inSyncLimit;
     private volatile long freeBytes;
     private volatile boolean lowOnSpace;
     private volatile long lastShortageNanos;
@@ -84,6 +89,7 @@ public final class DiskReserve {
         this.clock = clock;
         this.scheduler = scheduler;
         this.watcher = watcher;
+        this.refetchNanos = new AtomicLong(clock.monotonicNanos());
         this.lastShortageNanos = clock.monotonicNanos() - SHORTAGE_MEMORY.toNanos();
         this.diskFullLoggedNanos = new AtomicLong(clock.monotonicNanos() - DISK_FULL_LOG_INTERVAL.toNanos());
     }
@@ -109,6 +115,16 @@ public final class DiskReserve {
         return lowOnSpace || clock.monotonicNanos() - lastShortageNanos < SHORTAGE_MEMORY.toNanos();
     }
 
+    /** Whether less than a quarter of the logs' size, or half the size of the reserve, is left for records. */
+    public boolean isFilling(long logBytes) {
+        return freeBytes - reserveBytes < Math.max(logBytes / 4, reserveBytes / 2);
+    }
+
+    /** The result of the last disk check, as a clause. */
+    public String describeSpace() {
+        return describe(freeBytes);
+    }
+
     /** Reports the result of the last disk check. Any thread. */
     public void read(MetricSink sink) {
         sink.value(BrokerMetrics.DISK_FREE, freeBytes);
@@ -122,8 +138,26 @@ public final class DiskReserve {
 
     /** Reserves space for an append. A successful reservation must be {@link #release released} exactly once. */
     public boolean tryReserve(long bytes) {
+        return tryReserveUpTo(limit, bytes);
+    }
+
+    /**
+     * Like {@link #tryReserve}, for a follower in the ISR. If all disks fill together, a leader accepts a batch that its followers reject.
+     * The high watermark would then stay inside the active segment, which no trim can delete.
+     */
+    public boolean tryReserveInSync(long bytes) {
+        return tryReserveUpTo(inSyncLimit, bytes);
+    }
+
+    /** Returns the monotonic time at which a follower that had no space for these bytes may fetch them again regardless. */
+    public long scheduleRefetch(int bytes) {
+        long now = clock.monotonicNanos();
+        return refetchNanos.updateAndGet(last -> now + Math.max(0, last - now) + bytes * NANOS_PER_DISCARDED_BYTE);
+    }
+
+    private boolean tryReserveUpTo(long totalMax, long bytes) {
         long total = totalReservedBytes.addAndGet(bytes);
-        if (total <= limit) {
+        if (total <= totalMax) {
             if (total > recheckThreshold || idleChecks == CHECKS_UNTIL_IDLE) {
                 requestCheck();
             }
@@ -203,6 +237,7 @@ public final class DiskReserve {
         boolean nowLow = lowOnSpace ? available < margin() : available < Math.max(1, largestRequest);
         rejectionMessage = nowLow ? describe(free) : "the node's disk has too little space for this batch";
         limit = nowLow ? Long.MIN_VALUE : released + Math.min(available, Long.MAX_VALUE / 2);
+        inSyncLimit = released + Math.min(free - reserveBytes / 2, Long.MAX_VALUE / 2);
         recheckThreshold = nowLow ? Long.MIN_VALUE : released + Math.min(available, Long.MAX_VALUE / 2) / 2;
         if (nowLow != lowOnSpace) {
             lowOnSpace = nowLow;
@@ -239,7 +274,7 @@ public final class DiskReserve {
         }
     }
 
-    private static String mebibytes(long bytes) {
+    public static String mebibytes(long bytes) {
         long whole = bytes >> 20;
         long tenths = ((bytes - (whole << 20)) * 10) >> 20;
         return whole + "." + tenths + " MiB";

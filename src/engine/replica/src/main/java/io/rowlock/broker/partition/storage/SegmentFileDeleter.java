@@ -5,6 +5,10 @@ import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.Batcher;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,7 @@ public final class SegmentFileDeleter {
 
     private final Scheduler scheduler;
     private final Batcher<Work> batcher;
+    private final Set<Work> delayed = Collections.synchronizedSet(new LinkedHashSet<>());
     private volatile boolean stopped;
 
     private record Work(
@@ -36,6 +41,17 @@ public final class SegmentFileDeleter {
     /** Renames the files as deleted soon, and deletes them {@code delay} later. */
     public void schedule(PartitionKey key, SegmentDeletion segments, Duration delay) {
         enqueue(new Work(key, segments, delay));
+    }
+
+    /** Ends all delays. Files that are being read still stay. */
+    public void deleteNow() {
+        List.copyOf(delayed).forEach(this::endDelay);
+    }
+
+    private void endDelay(Work work) {
+        if (delayed.remove(work)) {
+            enqueue(work);
+        }
     }
 
     /** Starts no further work. */
@@ -56,7 +72,9 @@ public final class SegmentFileDeleter {
         try {
             Duration again = attempt(work);
             if (again != null) {
-                scheduler.schedule(again, () -> enqueue(new Work(work.key(), work.segments(), null)));
+                Work next = new Work(work.key(), work.segments(), null);
+                delayed.add(next);
+                scheduler.schedule(again, () -> endDelay(next));
             }
         } finally {
             batcher.next();

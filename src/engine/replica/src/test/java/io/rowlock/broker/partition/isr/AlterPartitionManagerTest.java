@@ -40,6 +40,7 @@ class AlterPartitionManagerTest {
                 },
                 () -> 2,
                 new SimulatedStore(new SimRandom(1), new ReplicaSimulation.Tally()).asSeenBy(NODE, () -> true),
+                sim.clock,
                 sim.scheduler);
         sim.start();
         Partition leader =
@@ -65,7 +66,7 @@ class AlterPartitionManagerTest {
                     return CompletableFuture.completedFuture(Collections.nCopies(
                             size, new IsrChangeResult.Rejected(IsrChangeResult.Reason.NOT_LEADER, null)));
                 });
-        AlterPartitionManager manager = new AlterPartitionManager(NODE, () -> 1, () -> 32, store, time);
+        AlterPartitionManager manager = new AlterPartitionManager(NODE, () -> 1, () -> 32, store, time, time);
 
         for (int partition = 0; partition < 5; partition++) {
             manager.submit(

@@ -85,7 +85,7 @@ class ProducerExpiryTaskTest {
 
     private List<AlertKind> alerts() {
         List<AlertKind> kinds = new ArrayList<>();
-        task.report((kind, topic, message) -> kinds.add(kind));
+        task.report((kind, topic, message, details) -> kinds.add(kind));
         return kinds;
     }
 
@@ -125,7 +125,7 @@ class ProducerExpiryTaskTest {
         run(100, 200, false);
 
         List<String> messages = new ArrayList<>();
-        task.report((kind, topic, message) -> messages.add(message));
+        task.report((kind, topic, message, details) -> messages.add(message));
         assertThat(messages).anyMatch(message -> message.matches(".* forget them \\d\\d? s after the copy.*"));
     }
 }

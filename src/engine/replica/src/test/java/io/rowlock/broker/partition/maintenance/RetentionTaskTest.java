@@ -209,13 +209,13 @@ class RetentionTaskTest {
 
     @ParameterizedTest
     @ValueSource(ints = {2, -1})
-    void aFollowerOnAFullDiskMakesRoomByItsOwnRetention(int leader) throws IOException {
+    void aFollowerIgnoresItsOwnRetentionOnAFullDiskToo(int leader) throws IOException {
         node.diskReserveBytes = 1 << 20;
         Partition partition = follow(leader);
         node.disk.setCapacity(node.diskReserveBytes);
         node.pass(Duration.ofMinutes(70));
         node.syncAll();
-        assertThat(log(partition).startOffset()).isEqualTo(3);
+        assertThat(log(partition).startOffset()).isZero();
     }
 
     @Test

@@ -67,6 +67,22 @@ class DiskReserveTest {
     }
 
     @Test
+    void onlyAFollowerInTheIsrUsesHalfOfTheReserve() {
+        disk.setCapacity(RESERVE);
+        reserve.start();
+        assertThat(reserve.tryReserve(1)).isFalse();
+        assertThat(reserve.tryReserveInSync(RESERVE / 2)).isTrue();
+        assertThat(reserve.tryReserveInSync(1)).isFalse();
+    }
+
+    @Test
+    void discardedFetchesShareOneRate() {
+        long first = reserve.scheduleRefetch(1);
+        assertThat(Duration.ofNanos(reserve.scheduleRefetch(10_000_000) - first))
+                .hasSeconds(1);
+    }
+
+    @Test
     void aRejectedAppendCountsAsALackOfSpaceForAWhile() {
         disk.setCapacity(RESERVE + 2 * MARGIN);
         reserve.start();

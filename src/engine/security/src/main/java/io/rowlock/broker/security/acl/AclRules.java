@@ -42,7 +42,7 @@ public final class AclRules {
     static final Result FEATURE_OFF = Result.failed(
             ErrorCode.UNSUPPORTED_VERSION,
             "ACLs need level 1 of the feature " + Feature.SECURITY.featureName()
-                    + ". Upgrade all nodes, or raise the level with kafka-features.");
+                    + ". Upgrade all nodes, or raise the level with rowlock cluster features.");
 
     private AclRules() {}
 

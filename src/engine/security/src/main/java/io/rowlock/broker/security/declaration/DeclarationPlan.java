@@ -128,7 +128,7 @@ public final class DeclarationPlan {
                 reject(
                         ErrorCode.UNSUPPORTED_VERSION,
                         "Declarations need level 1 of the feature " + feature.featureName()
-                                + ". Upgrade all nodes, or raise the level with kafka-features.");
+                                + ". Upgrade all nodes, or raise the level with rowlock cluster features.");
             }
         }
     }

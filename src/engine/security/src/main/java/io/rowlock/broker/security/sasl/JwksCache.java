@@ -3,6 +3,8 @@ package io.rowlock.broker.security.sasl;
 import io.rowlock.broker.config.SaslSettings;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
+import io.rowlock.ports.async.OutageLogger;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,7 @@ final class JwksCache {
     private final Backoff backoff;
     private final Clock clock;
     private final Executor fetcher;
+    private final OutageLogger outage;
     private List<JsonWebKey> keys = List.of();
     private long keysNanos;
     private long lastFetchNanos;
@@ -41,6 +44,7 @@ final class JwksCache {
         this.backoff = new Backoff(settings.jwksBackoff(), settings.jwksMaxBackoff());
         this.clock = clock;
         this.fetcher = fetcher;
+        this.outage = new OutageLogger(clock, LOG, "Fetching the JWKS from sasl.oauthbearer.jwks.endpoint.url");
     }
 
     /** Completes with the current keys. Fails if they lack {@code keyId} and cannot be fetched now. */
@@ -103,15 +107,12 @@ final class JwksCache {
         keys = next;
         keysNanos = clock.monotonicNanos();
         failure = null;
+        outage.succeeded();
     }
 
     private synchronized void failed(Exception cause) {
-        if (failure == null) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Cannot fetch the JWKS from sasl.oauthbearer.jwks.endpoint.url: " + cause
-                            + ". Only tokens signed with the " + keys.size() + " known keys are accepted.");
-        }
+        outage.failed(new IOException(
+                cause + ". Only tokens signed with the " + keys.size() + " known keys are accepted.", cause));
         fetches = Math.min(fetches + 1, MAX_DOUBLINGS);
         failure = cause.toString();
     }

@@ -8,6 +8,7 @@ import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.PeriodicTask;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Removes expired tokens periodically. Every node runs one, and uses the store only if its image has an expired token. */
@@ -19,16 +20,17 @@ public final class ExpiredTokenRemover {
 
     public static PeriodicTask task(
             Supplier<MetadataImage> image, MetadataStore store, Clock clock, Scheduler scheduler, Duration interval) {
-        OutageLogger outage = new OutageLogger(clock, LOG, "Removing expired delegation tokens");
+        OutageLogger outage = new OutageLogger(clock, LOG, "Removing expired delegation tokens").periodic();
         return new PeriodicTask(
                 scheduler,
                 () -> interval,
                 () -> {
                     long now = clock.wallMillis();
-                    return DelegationTokens.in(image.get()).all().stream().anyMatch(token -> token.isExpired(now))
-                            ? store.updateEntries(entries -> TokenRules.removeExpired(entries, now))
-                                    .thenRun(outage::succeeded)
-                            : CompletableFuture.completedFuture(null);
+                    CompletionStage<?> removed =
+                            DelegationTokens.in(image.get()).all().stream().anyMatch(token -> token.isExpired(now))
+                                    ? store.updateEntries(entries -> TokenRules.removeExpired(entries, now))
+                                    : CompletableFuture.completedFuture(null);
+                    return removed.thenRun(outage::succeeded);
                 },
                 outage::failed);
     }

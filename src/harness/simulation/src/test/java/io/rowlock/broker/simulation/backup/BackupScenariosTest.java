@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.backup.format.Bucket;
 import io.rowlock.broker.backup.format.ChunkWriter;
 import io.rowlock.broker.backup.format.Manifest;
@@ -27,6 +28,7 @@ import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.RecordBatchBuilder;
 import io.rowlock.testkit.SimDisk;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -446,6 +448,20 @@ class BackupScenariosTest extends BackupScenarios {
         assertThat(BackupState.in(cluster.image()).problem())
                 .contains("its rowlock.object-storage.url is memory:other");
         assertThat(leader().leaderLog().startOffset()).isZero();
+    }
+
+    /** The topic decides who sees the problem. */
+    @Test
+    void aProblemKeepsItsTopicWhateverItsCauseSays() {
+        start(BackupSimulation.TIERED);
+        bucket.locations.put(2, "memory:other; partition unknown");
+        Wait.result(world.store.reassign(Map.of(first, new Reassignment(List.of(2, 3), true))));
+        advance(2);
+        produce("a", "1");
+        advance(5);
+
+        assertThat(Objects.requireNonNull(cluster.node(3).run()).alertTopics(AlertKind.BACKUP_PROBLEM))
+                .containsExactly(cluster.topic.name());
     }
 
     @Test

@@ -100,6 +100,7 @@ final class LinkInvariants {
     private void checkSkipIsReported(int index, LogSnapshot log, Copy copy) {
         if (log.startOffset() > 0
                 && copy.start() > log.startOffset()
+                && copy.start() > source.logs().get(index).firstOffset()
                 && !cluster.world.restores.mayHaveLost(
                         0, firstSkipMillis.computeIfAbsent(index, any -> cluster.world.nowMillis()))) {
             cluster.world.events.count("skips reported");
@@ -143,7 +144,9 @@ final class LinkInvariants {
     static boolean isCopyOf(Copy copy, List<Batch> history) {
         int next = 0;
         for (Batch batch : history) {
-            if (next < copy.copied().size() && batch.isCopiedAs(copy.copied().get(next))) {
+            if (next < copy.copied().size()
+                    && (batch.isCopiedAs(copy.copied().get(next))
+                            || batch.isErasedAs(copy.copied().get(next), copy.start()))) {
                 next++;
             } else if (next < copy.copied().size()
                     && !batch.compacted

@@ -149,8 +149,12 @@ abstract class LinkScenario {
     }
 
     ApiMessage call(ApiKey api, ApiMessage request) {
+        return call(2, api, request);
+    }
+
+    ApiMessage call(int node, ApiKey api, ApiMessage request) {
         CompletableFuture<ApiMessage> response = new CompletableFuture<>();
-        operator.ask(2, api, 0, request, response::complete);
+        operator.ask(node, api, 0, request, response::complete);
         while (!response.isDone()) {
             world.scheduler.advance(Duration.ofMillis(20));
         }

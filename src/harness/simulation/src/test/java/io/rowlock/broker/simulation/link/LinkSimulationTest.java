@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LinkSimulationTest {
 
@@ -50,6 +51,14 @@ class LinkSimulationTest {
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aPartitionRecoversWithALargeGapBeforeItsFirstEpoch() {
         assertThatCode(() -> simulation.run(181630434000111L)).doesNotThrowAnyException();
+    }
+
+    /** In the first seed, a failed truncation brings back the initial gap. In the others, a full disk erases a part of a batch. */
+    @SafetyTier
+    @ParameterizedTest
+    @ValueSource(longs = {838296918000041L, 838296918000046L, 838296918000137L})
+    void aCopyStaysTrueWhereItsLogBeginsBeforeTheLogStart(long seed) {
+        assertThatCode(() -> simulation.run(seed)).doesNotThrowAnyException();
     }
 
     @Test

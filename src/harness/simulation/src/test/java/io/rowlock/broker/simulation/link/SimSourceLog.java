@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation.link;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.rowlock.broker.simulation.Records;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.record.CompressionType;
@@ -11,7 +12,10 @@ import io.rowlock.protocol.record.RecordBatchBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** One partition of a link's source. It remembers every history that it has had, so that a test can tell a splice from a copy. */
@@ -36,6 +40,22 @@ final class SimSourceLog {
         boolean isCopiedAs(RecordBatch copy) {
             RecordBatch original = header();
             return copy.baseOffset() == original.baseOffset() && copy.crc() == original.crc();
+        }
+
+        /** A replica with a full disk erases the records of its first batch that are below the log start. */
+        boolean isErasedAs(RecordBatch copy, long start) {
+            RecordBatch original = header();
+            return copy.baseOffset() == original.baseOffset()
+                    && copy.baseOffset() < start
+                    && copy.lastOffset() == original.lastOffset()
+                    && copy.producerId() == original.producerId()
+                    && valuesFrom(copy, start).equals(valuesFrom(original, start));
+        }
+
+        private static Map<Long, String> valuesFrom(RecordBatch batch, long start) {
+            NavigableMap<Long, String> values = new TreeMap<>();
+            Records.forEach(batch, values::put);
+            return values.tailMap(start);
         }
     }
 
@@ -63,11 +83,13 @@ final class SimSourceLog {
     private List<Batch> batches = new ArrayList<>();
     private int leader = 1;
     private int epoch;
+    private final long firstOffset;
     private long start;
     private long end;
     private int written;
 
     SimSourceLog(long start) {
+        this.firstOffset = start;
         this.start = start;
         this.end = start;
         histories.add(batches);
@@ -75,6 +97,11 @@ final class SimSourceLog {
 
     View view() {
         return new View(leader, epoch, start, end, List.copyOf(batches));
+    }
+
+    /** The source never had a record below this. */
+    long firstOffset() {
+        return firstOffset;
     }
 
     long start() {

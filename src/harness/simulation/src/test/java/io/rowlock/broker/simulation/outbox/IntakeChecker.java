@@ -10,6 +10,7 @@ import io.rowlock.broker.simulation.ClientHistory;
 import io.rowlock.broker.simulation.SimCluster;
 import io.rowlock.broker.simulation.SimOutbox;
 import io.rowlock.broker.simulation.SimSinks;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +62,8 @@ final class IntakeChecker {
 
     /** The headers of a record. Its due time is its value. */
     static List<OutboxRow.Header> due(long millis) {
-        return List.of(new OutboxRow.Header("rowlock-due", Long.toString(millis).getBytes(UTF_8)));
+        return List.of(new OutboxRow.Header(
+                "rowlock-due", Instant.ofEpochMilli(millis).toString().getBytes(UTF_8)));
     }
 
     boolean isAtEnd(int partition, PartitionView leader) {

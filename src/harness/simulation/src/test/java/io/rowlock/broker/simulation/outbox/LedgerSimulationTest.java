@@ -48,6 +48,7 @@ class LedgerSimulationTest {
                             "commits without a response",
                             "transactions lost in a failover",
                             "inbox retries",
+                            "inbox workers killed by a record",
                             "inbox records behind a locked one",
                             "full inboxes",
                             "outbox takeovers"))

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A model of a consumer that follows {@code docs/design/sql-positions.md}, for one assignment of one partition. It fetches from the
+ * A model of a consumer that follows {@code docs/design/sql.md#positions}, for one assignment of one partition. It fetches from the
  * simulated nodes, and uses one transaction for each transfer. It shares no code with the connector.
  */
 final class SimLedgerWorker {

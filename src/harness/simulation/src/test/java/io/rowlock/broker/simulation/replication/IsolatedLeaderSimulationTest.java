@@ -3,6 +3,7 @@ package io.rowlock.broker.simulation.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.broker.simulation.SimCluster;
@@ -93,7 +94,7 @@ class IsolatedLeaderSimulationTest extends SteppedCluster {
                 .isLessThanOrEqualTo(view(partition().leader()).epochStartOffset());
 
         former.freeDiskSpace();
-        step(LONG);
+        step(LONG.plus(BrokerSettings.of(Map.of()).demotion().probation()));
         assertThat(partition().inSyncReplicas()).hasSize(3);
         assertThat(former.runs()).isEqualTo(1);
     }

@@ -2,10 +2,14 @@ package io.rowlock.broker.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.loss.Loss;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
+import io.rowlock.broker.cluster.store.ConfigChange;
+import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.NewTopic;
+import io.rowlock.broker.cluster.store.Reassignment;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.simulation.ClientHistory;
 import io.rowlock.broker.simulation.Records;
@@ -204,6 +208,99 @@ class LostCommitHistoriesTest extends SteppedCluster {
         healAndVerify();
     }
 
+    private void moveAllTo(Integer... nodes) {
+        TopicInfo topic = cluster.topicInfo();
+        topic.partitions()
+                .forEach(each -> world.store.reassign(
+                        Map.of(new PartitionId(topic.id(), each.index()), new Reassignment(List.of(nodes), true))));
+        await(() -> cluster.topicInfo().partitions().stream()
+                .allMatch(each -> each.replicas().equals(List.of(nodes))));
+    }
+
+    private void stop(int node) {
+        cluster.node(node).stop();
+        await(() -> cluster.node(node).run() == null);
+    }
+
+    private void cordonNode3() {
+        world.store.alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.AllNodes(),
+                (current, overrides) -> new ConfigChange.Decision.Replace(Map.of("cordoned.node.ids", "3")))));
+    }
+
+    private void startWithNode3Drained() {
+        start(1);
+        cordonNode3();
+        moveAllTo(1, 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void aDrainedNodeThatIsDownCausesNoWaitAndNoLoss(boolean killed, boolean givenUp) {
+        startWithNode3Drained();
+        if (killed) {
+            cluster.node(3).kill();
+        } else {
+            stop(3);
+        }
+        run(SEVERAL_LEASES);
+        stop(2);
+        cluster.restoreStore(world.store.backUp());
+        run(SEVERAL_LEASES);
+        assertThat(world.store.rollCall().stored().waitsFor()).containsExactly(2, 3);
+        if (givenUp) {
+            world.store.goOnWithout(3);
+        }
+        cluster.node(2).start();
+
+        awaitIsr(1, 2);
+        assertThat(cluster.image().version()).isLessThan(RollbackCheck.MARGIN);
+        assertThat(Loss.in(cluster.image())).isEmpty();
+    }
+
+    @Test
+    void aDrainedNodeThatReturnedInTheLostCommitsIsAwaited() {
+        startWithNode3Drained();
+        stop(3);
+        Runnable backup = world.store.backUp();
+        cluster.node(3).start();
+        run(SEVERAL_LEASES);
+        moveAllTo(3);
+        write("lost");
+        stop(3);
+        cluster.restoreStore(backup);
+        run(SEVERAL_LEASES);
+        requireWaitsFor(3);
+
+        cluster.node(3).start();
+        await(() -> partition().leader() == 3);
+        moveAllTo(1, 2, 3);
+        healAndVerify();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"no cordon", "replicas", "not fenced", "a crashed witness"})
+    void aNodeThatIsNotCertainlyDrainedIsAwaited(String reason) {
+        start(1);
+        if (!reason.equals("no cordon")) {
+            cordonNode3();
+        }
+        if (!reason.equals("replicas")) {
+            moveAllTo(1, 2);
+        }
+        run(SEVERAL_LEASES);
+        cluster.node(3).kill();
+        if (!reason.equals("not fenced")) {
+            run(SEVERAL_LEASES);
+        }
+        if (reason.equals("a crashed witness")) {
+            cluster.node(2).kill();
+        }
+        cluster.restoreStore(world.store.backUp());
+        cluster.node(2).start();
+        requireWaitsFor(3);
+    }
+
     @Test
     void aRestartDuringAFullRollCallDoesNotShortenIt() {
         start(1);
@@ -307,8 +404,12 @@ class LostCommitHistoriesTest extends SteppedCluster {
         });
 
         assertThat(Loss.in(cluster.image()))
-                .anySatisfy(loss ->
-                        assertThat(loss.message()).contains("Acknowledged records may be lost", cause, "topic=[0"));
+                .anySatisfy(loss -> assertThat(loss.message())
+                        .contains("Acknowledged records may be lost", cause, "in topic topic:", "Partitions: [0"));
+        assertThat(Loss.in(cluster.image()))
+                .filteredOn(loss -> loss.origin().equals(Loss.ELECTION))
+                .extracting(Loss::topic)
+                .containsOnly("topic");
         write("after");
         healAndVerify();
     }

@@ -25,6 +25,15 @@ class LostCommitsSimulationTest {
     }
 
     @Test
+    void aLossNamesThePartitionThatLostCommitsHadMovedToAReplacedDisk() {
+        try (QuietLog quiet = new QuietLog("io.rowlock")) {
+            assertThatCode(() ->
+                            ClusterSimulation.withLostCommits(838296918000035L).run())
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    @Test
     @Simulation
     void noAcknowledgedRecordIsLost() throws InterruptedException {
         Seeds seeds = Seeds.of(SEEDS);

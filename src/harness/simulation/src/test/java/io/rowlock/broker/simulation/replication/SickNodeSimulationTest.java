@@ -2,6 +2,7 @@ package io.rowlock.broker.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.rowlock.broker.simulation.FullDiskScenarios;
 import io.rowlock.broker.simulation.SickDiskSimulation;
 import io.rowlock.broker.simulation.SickNodeScenarios;
 import io.rowlock.testkit.Mutant.Change;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Slow and hung disks, and nodes that keep restarting. */
+/** Slow, hung and full disks, and nodes that keep restarting. */
 class SickNodeSimulationTest {
     private final QuietLog quiet = new QuietLog("io.rowlock");
 
@@ -38,6 +39,32 @@ class SickNodeSimulationTest {
         // The first quarter demotes no node for its restarts.
         new SickDiskSimulation()
                 .assertPasses(Seeds.of(40, 16), "slow-disk demotions", "hung-disk demotions", "restarts demotions");
+    }
+
+    @Test
+    @Simulation
+    void retentionOrATrimFreesFullDisks() throws InterruptedException {
+        new FullDiskScenarios().assertPasses(Seeds.of(24, FullDiskScenarios.COUNT), "offsets committed");
+    }
+
+    @LongTier
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a full node is not demoted | 0 | demotion.FullDiskCheck | fullChecks + 1 | 0
+            a full follower stops fetching | 0 | partition.FollowerRole | refetchNanos < 0 | refetchNanos != 1
+            retention waits for the high watermark | 4 | partition.maintenance.RetentionTask | makesRoom && | false &&
+            a leader waits for a full follower | 4 | cluster.demotion.Demotion | cause == Cause.FULL_DISK | false
+            deleted files keep their delay | 2 | assembly.PartitionServices | files.deleteNow(); | ;
+            """)
+    void findsThePlantedBugOfAFullDisk(String bug, int seed, String className, String from, String to)
+            throws Exception {
+        new FullDiskScenarios().assertFinds(bug, new Change(className, from, to), 19, seed);
+    }
+
+    /** A full follower has two uncommitted records in its only segment. */
+    @Test
+    void aTrimFreesASegmentThatHasLaterRecords() {
+        assertThatCode(() -> new FullDiskScenarios().run(145_257_218_000_023L)).doesNotThrowAnyException();
     }
 
     /** A follower dies while another is demoted. {@code PartitionReplicasTest} checks the order of the proposals. */

@@ -30,6 +30,9 @@ final class AssignedPartition {
     private boolean lookupInFlight;
     /** Whether {@link #start} comes from an offset reset. */
     private boolean isReset;
+
+    /** The offset whose rejection has caused that reset, or -1. */
+    private long rejectedOffset = -1;
     /** The id of the topic that was read since the start was resolved; null before the first response. */
     private @Nullable UUID topicId;
     /** The position after {@link #ready}. */
@@ -59,6 +62,7 @@ final class AssignedPartition {
         discardFetched();
         start = where;
         isReset = false;
+        rejectedOffset = -1;
         topicId = null;
         lookupInFlight = false;
         failures = 0;
@@ -70,6 +74,17 @@ final class AssignedPartition {
     void reset(StartOffset where) {
         seek(where);
         isReset = true;
+    }
+
+    /** Looks up the log start offset, which tells on which side the position is out of range. */
+    void resetOutOfRange() {
+        long rejected = position();
+        reset(StartOffset.earliest());
+        rejectedOffset = rejected;
+    }
+
+    long rejectedOffset() {
+        return rejectedOffset;
     }
 
     boolean isReset() {

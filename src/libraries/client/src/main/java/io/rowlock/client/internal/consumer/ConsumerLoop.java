@@ -78,8 +78,8 @@ public final class ConsumerLoop {
         this.namedTopics = subscription instanceof Subscription.Topics topics ? topics.names() : Set.of();
         this.loop = loop;
         this.queue = new RecordQueue(loop, this::wake, this::handleUnreadable);
-        this.responses = new FetchResponseHandler(
-                config.autoOffsetReset(), client, cluster, loop, assignment, queue::add, this::wake, this::fail);
+        this.responses =
+                new FetchResponseHandler(config, client, cluster, loop, assignment, queue::add, this::wake, this::fail);
         this.fetcher = new Fetcher(config, client, cluster, loop, assignment, responses, this::wake);
         this.retries = new RetryPolicy(client, loop);
         GroupConfig group = config.group();
@@ -116,7 +116,8 @@ public final class ConsumerLoop {
         }
         CommittedOffsetFetcher committed =
                 coordinator == null ? null : new CommittedOffsetFetcher(coordinator, client, groupTag);
-        this.offsets = coordinator == null || committed == null
+        OffsetLookup lookup = new OffsetLookup(client, cluster, config.isolationLevel());
+        this.offsets = group == null || coordinator == null || committed == null
                 ? null
                 : new GroupOffsets(
                         new OffsetCommitter(
@@ -124,8 +125,8 @@ public final class ConsumerLoop {
                         committed,
                         retries,
                         config.apiTimeout(),
-                        config.commitsResets());
-        OffsetLookup lookup = new OffsetLookup(client, cluster, config.isolationLevel());
+                        config.commitsResets(),
+                        new ResetPolicy(group.id(), config.autoOffsetReset(), lookup, loop.clock()));
         this.positions =
                 new PositionResolver(assignment, lookup, offsets, responses, client, loop, this::wake, this::fail);
     }
@@ -255,6 +256,16 @@ public final class ConsumerLoop {
 
     private static IllegalStateException noGroup() {
         return new IllegalStateException("a consumer without a group has no committed offsets");
+    }
+
+    /** Thread-safe. */
+    public void keepBacklog() {
+        if (offsets == null) {
+            throw noGroup();
+        }
+        ResetPolicy resets = offsets.resets();
+        long now = loop.clock().wallMillis();
+        run(() -> resets.keepBacklog(now));
     }
 
     public void setRack(String rack) {

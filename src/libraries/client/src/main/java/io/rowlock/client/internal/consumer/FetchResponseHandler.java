@@ -2,6 +2,7 @@ package io.rowlock.client.internal.consumer;
 
 import io.rowlock.client.ClientConfig;
 import io.rowlock.client.ClientException;
+import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.CorruptRecordException;
 import io.rowlock.client.OffsetReset;
 import io.rowlock.client.StartOffset;
@@ -37,6 +38,7 @@ final class FetchResponseHandler {
     private static final int ATTEMPTS_MAX = 10;
 
     private final OffsetReset reset;
+    private final boolean hasGroup;
     private final ClientMetadata cluster;
     private final ClientLoop loop;
     private final ConsumerAssignment assignment;
@@ -51,7 +53,7 @@ final class FetchResponseHandler {
      * @param onFatalError receives errors that a retry cannot fix
      */
     FetchResponseHandler(
-            OffsetReset reset,
+            ConsumerConfig config,
             ClientConfig client,
             ClientMetadata cluster,
             ClientLoop loop,
@@ -59,7 +61,8 @@ final class FetchResponseHandler {
             Consumer<AssignedPartition> onRecords,
             Runnable wake,
             Consumer<ClientException> onFatalError) {
-        this.reset = reset;
+        this.reset = config.autoOffsetReset();
+        this.hasGroup = config.group() != null;
         this.cluster = cluster;
         this.loop = loop;
         this.assignment = assignment;
@@ -156,11 +159,14 @@ final class FetchResponseHandler {
     }
 
     private void handleOutOfRange(AssignedPartition partition) {
-        if (partition.position() == partition.fetchPosition().offset()) {
-            resetOffset(partition, "offset " + partition.position() + " is out of range");
-        } else {
+        if (partition.position() != partition.fetchPosition().offset()) {
             // Deliver the buffered records first.
             retry(partition, false);
+        } else if (hasGroup && reset != OffsetReset.NONE) {
+            partition.resetOutOfRange();
+            wake.run();
+        } else {
+            resetOffset(partition, "offset " + partition.position() + " is out of range");
         }
     }
 

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A node is skipped while one of its partitions has enough buffered records. A request for only its other
  * partitions could wait at the broker and delay the next fetch. Confined to the client's event loop.
+ *
+ * <p>Half of the buffer holds received records, and half is reserved for requested ones. Only a single oversized batch
+ * can exceed it.
  */
 final class Fetcher {
 

@@ -23,7 +23,8 @@ record GroupOffsets(
         CommittedOffsetFetcher committed,
         RetryPolicy retries,
         Duration timeout,
-        boolean commitsResets) {
+        boolean commitsResets,
+        ResetPolicy resets) {
 
     private static final System.Logger LOG = System.getLogger(GroupOffsets.class.getName());
 
@@ -51,11 +52,12 @@ record GroupOffsets(
 
     /** See {@link OffsetCommitter#commit}. */
     CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return commits.commit(offsets);
+        return commits.commit(resets.withMarks(offsets));
     }
 
     /** Like {@link CommittedOffsetFetcher#fetch}, with retries. */
     CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
-        return retries.retryWithin(timeout, "reading committed offsets", () -> committed.fetch(partitions));
+        return retries.retryWithin(timeout, "reading committed offsets", () -> committed.fetch(partitions))
+                .thenApply(ResetPolicy::withoutMarks);
     }
 }

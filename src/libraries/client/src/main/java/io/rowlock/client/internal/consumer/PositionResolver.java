@@ -14,9 +14,11 @@ import io.rowlock.ports.Backoff;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves the start of each assigned partition to an offset. Confined to the client's event loop. */
@@ -30,6 +32,7 @@ final class PositionResolver {
     private final Backoff backoff;
     private final Runnable wake;
     private final Consumer<ClientException> onFatalError;
+    private final Map<AssignedPartition, StartOffset> firstStarts = new HashMap<>();
 
     /**
      * @param group null if the consumer has no group
@@ -77,10 +80,16 @@ final class PositionResolver {
         if (!committed.isEmpty()) {
             resolveCommitted(committed);
         }
+        if (group != null && !firstStarts.isEmpty()) {
+            resolveFirstStarts(group);
+        }
     }
 
     /** Returns the offsets that {@code reset} selects, without moving any position. */
     CompletionStage<Map<TopicPartition, Long>> resetOffsets(Set<TopicPartition> partitions, OffsetReset reset) {
+        if (group != null && group.resets().keepsBacklog()) {
+            return group.resets().firstOffsets(partitions, true);
+        }
         Map<TopicPartition, Long> timestamps = new HashMap<>();
         if (reset != OffsetReset.NONE) {
             partitions.forEach(id ->
@@ -98,14 +107,51 @@ final class PositionResolver {
             if (position == null) {
                 retry(partition);
             } else if (partition.isReset() && group != null) {
-                ClientLoop.whenDone(group.commitResetOffset(partition.id(), position), (kept, never) -> {
-                    partition.resolveStart(start, position);
-                    wake.run();
-                });
+                long rejected = partition.rejectedOffset();
+                if (rejected < 0 || group.resets().continuesAtLogStart(partition.id(), rejected, position.offset())) {
+                    commitAndStart(group, partition, start, position);
+                } else {
+                    partition.reset(StartOffset.latest());
+                }
             } else {
                 partition.resolveStart(start, position);
             }
         });
+    }
+
+    private void commitAndStart(
+            GroupOffsets offsets, AssignedPartition partition, StartOffset start, LogPosition position) {
+        ClientLoop.whenDone(offsets.commitResetOffset(partition.id(), position), (kept, never) -> {
+            partition.resolveStart(start, position);
+            wake.run();
+        });
+    }
+
+    /** Looks up the group's first start in the partitions that have turned out to have no committed offset. */
+    private void resolveFirstStarts(GroupOffsets offsets) {
+        Map<AssignedPartition, StartOffset> starts = new HashMap<>(firstStarts);
+        firstStarts.clear();
+        starts.entrySet().removeIf(each -> !each.getKey().hasPendingStart(each.getValue()));
+        // A partition without a leader must not delay the others.
+        starts.entrySet().stream()
+                .collect(Collectors.groupingBy(
+                        each -> lookup.leaderOf(each.getKey().id()),
+                        Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)))
+                .values()
+                .forEach(some -> awaitLookup(
+                        some,
+                        offsets.resets()
+                                .firstOffsets(
+                                        some.keySet().stream()
+                                                .map(AssignedPartition::id)
+                                                .collect(Collectors.toSet()),
+                                        offsets.commitsResets()),
+                        (partition, start, first) -> commitAndStart(
+                                offsets,
+                                partition,
+                                start,
+                                new LogPosition(
+                                        Objects.requireNonNull(first.get(partition.id())), LogPosition.NO_EPOCH))));
     }
 
     private void resolveCommitted(Map<AssignedPartition, StartOffset> starts) {
@@ -133,6 +179,13 @@ final class PositionResolver {
         long fallback = ApiAccess.get().spec(start).value();
         if (fallback >= 0) {
             partition.resolveStart(start, new LogPosition(fallback, LogPosition.NO_EPOCH));
+        } else if (group != null && group.resets().keepsBacklog()) {
+            // The owner of a paused partition may select the start itself.
+            if (partition.isPaused() && !group.commitsResets()) {
+                retry(partition);
+            } else {
+                firstStarts.put(partition, start);
+            }
         } else {
             responses.resetOffset(partition, why);
         }

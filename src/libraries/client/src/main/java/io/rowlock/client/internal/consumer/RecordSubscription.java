@@ -22,11 +22,13 @@ public final class RecordSubscription<T> implements Flow.Subscription {
         T next();
     }
 
-    private final Flow.Subscriber<? super T> subscriber;
     private final Source<T> source;
     private final Runnable wake;
     private final AtomicLong requested = new AtomicLong();
-    private volatile boolean done;
+
+    /** Null once the stream has ended or is cancelled. */
+    private volatile Flow.@Nullable Subscriber<? super T> subscriber;
+
     private @Nullable IllegalArgumentException badRequest;
 
     /** @param wake schedules a call of {@link #deliver}; may run on any thread */
@@ -62,18 +64,18 @@ public final class RecordSubscription<T> implements Flow.Subscription {
 
     @Override
     public void cancel() {
-        done = true;
+        subscriber = null;
         wake.run();
     }
 
     /** Returns whether the stream has ended, or the subscriber has cancelled it. */
     public boolean isDone() {
-        return done;
+        return subscriber == null;
     }
 
     /** Returns the number of items that are requested and not delivered. */
     public long demand() {
-        return done ? 0 : requested.get();
+        return isDone() ? 0 : requested.get();
     }
 
     boolean hasDemand() {
@@ -86,29 +88,32 @@ public final class RecordSubscription<T> implements Flow.Subscription {
             fail(badRequest);
         }
         for (int i = 0; i < ITEMS_PER_RUN_MAX; i++) {
+            Flow.Subscriber<? super T> to = subscriber;
             T item = hasDemand() ? source.next() : null;
-            if (item == null) {
+            if (to == null || item == null) {
                 return false;
             }
             if (requested.get() != Long.MAX_VALUE) {
                 requested.decrementAndGet();
             }
-            subscriber.onNext(item);
+            to.onNext(item);
         }
         return true;
     }
 
     public void complete() {
-        if (!done) {
-            done = true;
-            subscriber.onComplete();
+        Flow.Subscriber<? super T> to = subscriber;
+        subscriber = null;
+        if (to != null) {
+            to.onComplete();
         }
     }
 
     public void fail(Throwable failure) {
-        if (!done) {
-            done = true;
-            subscriber.onError(failure);
+        Flow.Subscriber<? super T> to = subscriber;
+        subscriber = null;
+        if (to != null) {
+            to.onError(failure);
         }
     }
 }

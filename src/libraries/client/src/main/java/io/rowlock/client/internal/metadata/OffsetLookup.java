@@ -122,6 +122,11 @@ public final class OffsetLookup {
         });
     }
 
+    /** Returns the id of the node that a lookup would be sent to. */
+    public int leaderOf(TopicPartition partition) {
+        return cluster.leader(partition).nodeId();
+    }
+
     /** Returns the code of an isolation level in ListOffsets and Fetch requests. */
     public static byte isolationCode(IsolationLevel level) {
         return switch (level) {

@@ -20,7 +20,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One transaction, from its beginning until the coordinator has confirmed its end. Confined to the client's event loop. */
+/**
+ * One transaction, from its beginning until the coordinator has confirmed its end. Confined to the client's event loop.
+ *
+ * <p>Its first failure fails all unsent records. A commit or an abort waits until no batch is in flight, so that no
+ * record reaches the next transaction. Each abort leads to a new epoch. A commit without a response is repeated before
+ * the next transaction, and becomes an abort only if the coordinator rejects it.
+ */
 public final class OngoingTransaction {
 
     private final TransactionRequests requests;

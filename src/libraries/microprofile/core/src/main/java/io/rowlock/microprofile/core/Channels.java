@@ -22,7 +22,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.spi.ConnectorFactory;
@@ -64,22 +67,29 @@ public class Channels {
         Flow.Publisher<? extends Message<?>> channel = connector.getPublisher(config);
         Multi<? extends Message<?>> messages =
                 Uni.createFrom().completionStage(server::started).onItem().transformToMulti(started -> channel);
-        IncomingStream.Settings settings = new IncomingStream.Settings(
-                TopicSelection.baseChannelName(name),
-                message -> converter.canConvert(message, type)
-                        ? Objects.requireNonNull(converter.convert(message, type))
-                        : message,
-                server.workers(),
-                reason -> stop(name, reason));
+        UnaryOperator<Message<?>> conversion = message -> converter.canConvert(message, type)
+                ? Objects.requireNonNull(converter.convert(message, type))
+                : message;
+        // The methods subscribe first. Those who then subscribe to an injected broadcast channel may leave at any time.
+        long lasting = ChannelConfig.isOn(config, "broadcast")
+                ? signatures.incomingMethods(name).size()
+                : Long.MAX_VALUE;
+        AtomicLong subscribers = new AtomicLong();
         return subscriber -> {
-            IncomingStream stream = new IncomingStream(settings, subscriber);
-            subscriber.onSubscribe(stream);
-            messages.subscribe(stream);
+            Consumer<String> onStop = subscribers.incrementAndGet() <= lasting
+                    ? reason -> stop(name, reason)
+                    : reason ->
+                            LOG.log(System.Logger.Level.DEBUG, "A subscriber has left channel {0}: {1}", name, reason);
+            IncomingStream.of(
+                            messages,
+                            new IncomingStream.Settings(
+                                    TopicSelection.baseChannelName(name), conversion, server.workers(), onStop))
+                    .subscribe(subscriber);
         };
     }
 
     private void stop(String channel, String reason) {
-        if (stopped.putIfAbsent(channel, reason) == null) {
+        if (!server.isStopping() && stopped.putIfAbsent(channel, reason) == null) {
             LOG.log(System.Logger.Level.WARNING, "Channel {0} delivers no more messages: {1}", channel, reason);
         }
     }

@@ -1,6 +1,8 @@
 package io.rowlock.microprofile.core;
 
+import io.rowlock.connector.cdi.EarlyStop;
 import io.rowlock.connector.cdi.RowlockConnector;
+import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.MethodChannels;
 import io.rowlock.connector.converter.PayloadConverter;
@@ -23,11 +25,9 @@ public class ConnectorExtension implements Extension {
     private static final String TRANSACTIONAL = "jakarta.transaction.Transactional";
 
     void addBeans(@Observes BeforeBeanDiscovery discovery) {
-        if (!Server.has("com.fasterxml.jackson.datatype.jsr310.JavaTimeModule")) {
-            throw new IllegalStateException(
-                    "The connector rowlock needs Jackson. Add the dependency com.fasterxml.jackson.datatype:jackson-datatype-jsr310");
+        if (ForeignTypes.HAS_JACKSON) {
+            JsonSettings.apply();
         }
-        JsonSettings.apply();
         List<Class<?>> beans = new ArrayList<>(List.of(
                 ExecutionHolder.class,
                 ApplicationBeans.class,
@@ -39,7 +39,14 @@ public class ConnectorExtension implements Extension {
                 ResultInterceptor.class));
 
         if (Server.has(TRANSACTIONAL)) {
-            beans.addAll(List.of(JndiSqlRuntime.class, JndiSqlRuntime.NewTransaction.class, SqlInterceptor.class));
+            beans.addAll(List.of(
+                    JndiSqlRuntime.class,
+                    JndiSqlRuntime.NewTransaction.class,
+                    SqlInterceptor.class,
+                    InnerTransactionInterceptor.class));
+        }
+        if (Server.has("jakarta.enterprise.event.Shutdown")) {
+            beans.add(EarlyStop.class);
         }
         beans.forEach(type -> discovery.addAnnotatedType(type, type.getName()));
     }

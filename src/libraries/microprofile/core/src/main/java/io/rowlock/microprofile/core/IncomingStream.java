@@ -1,5 +1,6 @@
 package io.rowlock.microprofile.core;
 
+import io.rowlock.connector.support.StrictStreams;
 import io.smallrye.mutiny.helpers.Subscriptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -26,9 +27,17 @@ final class IncomingStream implements Flow.Subscriber<Message<?>>, Flow.Subscrip
 
     private CompletableFuture<Void> lastSignal = CompletableFuture.completedFuture(null);
 
-    IncomingStream(Settings settings, Flow.Subscriber<? super Delivery> server) {
+    private IncomingStream(Settings settings, Flow.Subscriber<? super Delivery> server) {
         this.settings = settings;
         this.server = server;
+    }
+
+    static Flow.Publisher<Delivery> of(Flow.Publisher<? extends Message<?>> messages, Settings settings) {
+        return StrictStreams.publisher(subscriber -> {
+            IncomingStream stream = new IncomingStream(settings, subscriber);
+            subscriber.onSubscribe(stream);
+            messages.subscribe(stream);
+        });
     }
 
     @Override
@@ -38,6 +47,11 @@ final class IncomingStream implements Flow.Subscriber<Message<?>>, Flow.Subscrip
 
     @Override
     public void request(long count) {
+        if (count <= 0) {
+            stop("the server has requested " + count + " messages");
+            onError(Subscriptions.getInvalidRequestException());
+            return;
+        }
         synchronized (this) {
             demand = Subscriptions.add(demand, count);
         }

@@ -1,6 +1,7 @@
 package io.rowlock.microprofile.core;
 
 import io.rowlock.microprofile.core.PendingResults.Result;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -44,6 +45,7 @@ final class OutgoingStream implements Flow.Subscriber<Envelope> {
 
     @Override
     public void onSubscribe(Flow.Subscription subscription) {
+        Objects.requireNonNull(subscription, "subscription");
         channel.onSubscribe(new Flow.Subscription() {
 
             @Override

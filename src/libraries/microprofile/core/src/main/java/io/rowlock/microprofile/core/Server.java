@@ -1,5 +1,6 @@
 package io.rowlock.microprofile.core;
 
+import io.rowlock.connector.compat.ForeignTypes;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
@@ -29,6 +30,7 @@ public class Server {
 
     private final CompletableFuture<Void> started = new CompletableFuture<>();
     private final List<Runnable> startTasks = new ArrayList<>();
+    private volatile boolean isStopping;
     private volatile ThreadFactory threads = Thread::new;
     private final ExecutorService workers = Executors.newCachedThreadPool(this::newThread);
 
@@ -87,8 +89,20 @@ public class Server {
         return thread;
     }
 
+    /** Runs before the connector closes its channels. */
+    void beginStop(@Observes @Priority(0) @BeforeDestroyed(ApplicationScoped.class) Object event) {
+        isStopping = true;
+    }
+
+    boolean isStopping() {
+        return isStopping;
+    }
+
     /** Runs after the connector has closed its channels. */
     void stop(@Observes @Priority(300) @BeforeDestroyed(ApplicationScoped.class) Object event) {
         workers.shutdown();
+        if (ForeignTypes.HAS_JACKSON) {
+            JsonSettings.release();
+        }
     }
 }

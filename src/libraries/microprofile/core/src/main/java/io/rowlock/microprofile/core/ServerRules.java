@@ -22,10 +22,7 @@ final class ServerRules {
         String channel = ChannelConfig.nameOf(config);
         List<Method> methods = signatures.incomingMethods(channel);
         checkSql(config, "exactly-once", methods);
-        if (ChannelConfig.isOn(config, "inbox")) {
-            throw new IllegalArgumentException(
-                    "Channel " + channel + ": inbox=true needs Quarkus. Call rowlock.take in your transaction");
-        }
+        checkSql(config, "inbox", methods);
         checkTypes(channel, signatures.consumedTypes(channel));
         if (config.getOptionalValue("checkpoint.state-store", String.class)
                 .filter("database"::equals)
@@ -65,8 +62,7 @@ final class ServerRules {
         }
         String problem = "Channel " + ChannelConfig.nameOf(config) + " cannot use " + attribute;
         if (Server.IS_HELIDON) {
-            throw new IllegalArgumentException(
-                    problem + " in Helidon. Call rowlock.consume and rowlock.produce in your transaction");
+            throw new IllegalArgumentException(problem + " in Helidon. Call the SQL functions in your transaction");
         }
         for (Method method : methods) {
             if (!Signatures.usesPayloads(method)) {

@@ -47,6 +47,7 @@ public class RowlockProcessor {
     UnremovableBeanBuildItem lookedUpBeans() {
         return UnremovableBeanBuildItem.beanTypes(
                 DotName.createSimple(ObjectMapper.class),
+                DotName.createSimple("jakarta.json.bind.Jsonb"),
                 DotName.createSimple("io.quarkus.tls.TlsConfigurationRegistry"));
     }
 

@@ -65,7 +65,7 @@ final class SerdeFinder {
             return avro(name, kind, isGenerated && isDeserializer);
         }
         if (!isDeserializer) {
-            return Optional.of(new Serde(Encoder.OBJECT_MAPPER, null));
+            return Optional.of(new Serde(Encoder.JSON, null));
         }
         // The connector reads a generic type with the same mapper, and takes its arguments from the signature.
         return type.kind() == Type.Kind.PARAMETERIZED_TYPE

@@ -31,6 +31,8 @@ public class SqlProcessor {
     /** Named by a string, because loading it needs JTA. */
     private static final String RUNTIME = "io.rowlock.quarkus.runtime.sql.JtaSqlRuntime";
 
+    private static final String INNER_INTERCEPTOR = "io.rowlock.quarkus.runtime.sql.InnerTransactionInterceptor";
+
     /** Named by a string, because loading it needs Hibernate Reactive. */
     private static final String REACTIVE_DATABASE = "io.rowlock.quarkus.runtime.sql.HibernateReactiveDatabase";
 
@@ -60,6 +62,7 @@ public class SqlProcessor {
         if (hasJta(capabilities)) {
             beans.produce(AdditionalBeanBuildItem.builder()
                     .addBeanClass(RUNTIME)
+                    .addBeanClass(INNER_INTERCEPTOR)
                     .addBeanClasses(SqlMethodInterceptor.class, SqlMethodInterceptor.Binding.class)
                     .build());
             transformers.produce(bind(SqlMethodInterceptor.Binding.class, SqlProcessor::isTransactionalIncoming));

@@ -110,7 +110,7 @@ class SerdeDetectionTest {
         "bytes, false, value.serializer=ByteArraySerializer",
         "list, true, batch=true value.deserializer=json:Order",
         "records, true, batch=true key.deserializer=IntegerDeserializer value.deserializer=json:Boolean",
-        "json, false, value.serializer=ObjectMapperSerializer",
+        "json, false, value.serializer=json",
         "generic, true, ''",
         "mixed, true, ''",
         "targeted, false, ''",

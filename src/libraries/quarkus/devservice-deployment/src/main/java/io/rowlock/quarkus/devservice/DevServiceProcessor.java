@@ -58,7 +58,7 @@ public class DevServiceProcessor {
         addresses.put(BOOTSTRAP_SERVERS, BrokerService::getConnectionInfo);
         for (String property : registryProperties()) {
             if (!isSet(all, property)) {
-                addresses.put(property, BrokerService::registryUrl);
+                addresses.put(property, service -> registryUrl(service, property));
             }
         }
         services.produce(DevServicesResultBuildItem.owned()
@@ -89,9 +89,14 @@ public class DevServiceProcessor {
                 DevModeBroker.ensureRunning(BrokerOptions.of(config, all), sharedDirectory(config, true), shutdown);
         defaults.produce(new RunTimeConfigurationDefaultBuildItem(BOOTSTRAP_SERVERS, service.getConnectionInfo()));
         for (String property : registryProperties()) {
-            defaults.produce(new RunTimeConfigurationDefaultBuildItem(property, service.registryUrl()));
+            defaults.produce(new RunTimeConfigurationDefaultBuildItem(property, registryUrl(service, property)));
         }
         defaults.produce(new RunTimeConfigurationDefaultBuildItem(OFFSET_RESET, "earliest"));
+    }
+
+    /** Apicurio's serdes add the path of their API by themselves only from version 3.1.3. */
+    private static String registryUrl(BrokerService service, String property) {
+        return service.registryUrl() + (property.equals(APICURIO_URL) ? "/apis/registry/v3" : "");
     }
 
     /** Connectors pass these to the serdes of all channels, unless a channel or its connector has a URL of its own. */

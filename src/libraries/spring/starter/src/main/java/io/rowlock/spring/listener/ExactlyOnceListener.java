@@ -1,11 +1,10 @@
 package io.rowlock.spring.listener;
 
 import io.rowlock.positions.Positions;
-import io.rowlock.positions.Positions.RecordId;
+import io.rowlock.positions.SqlFailures;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,10 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -39,16 +38,19 @@ final class ExactlyOnceListener {
     private final Object listener;
     private final PositionStore store;
     private final boolean splitsBatches;
+    private final BooleanSupplier isStopping;
     private final AtomicBoolean hasReportedSkipping = new AtomicBoolean();
 
-    private ExactlyOnceListener(Object listener, PositionStore store, boolean splitsBatches) {
+    private ExactlyOnceListener(
+            Object listener, PositionStore store, boolean splitsBatches, BooleanSupplier isStopping) {
         this.listener = listener;
         this.store = store;
         this.splitsBatches = splitsBatches;
+        this.isStopping = isStopping;
     }
 
-    static Object around(Object listener, PositionStore store, boolean splitsBatches) {
-        return proxy(listener, new ExactlyOnceListener(listener, store, splitsBatches)::deliver);
+    static Object around(Object listener, PositionStore store, boolean splitsBatches, BooleanSupplier isStopping) {
+        return proxy(listener, new ExactlyOnceListener(listener, store, splitsBatches, isStopping)::deliver);
     }
 
     /** The container decides by a listener's interfaces how it calls it, so the result has the same ones. */
@@ -98,6 +100,12 @@ final class ExactlyOnceListener {
         if (records.isEmpty()) {
             return;
         }
+        if (isStopping.getAsBoolean()) {
+            // The container would first finish its whole poll, which can take longer than Spring waits for it.
+            positions.mirror();
+            positions.reload(batch);
+            return;
+        }
         AtomicBoolean wasCalled = new AtomicBoolean();
         AtomicReference<RuntimeException> thrown = new AtomicReference<>();
         Set<TopicPartition> advanced;
@@ -125,7 +133,10 @@ final class ExactlyOnceListener {
         } catch (RuntimeException e) {
             // If the rollback fails too, Spring throws that failure instead of the method's.
             boolean rollbackFailed = thrown.get() != null && !e.equals(thrown.get());
-            if (wasCalled.get() && !rollbackFailed && !isConnectionLoss(e)) {
+            if (wasCalled.get()
+                    && !rollbackFailed
+                    && !isStopping.getAsBoolean()
+                    && !SqlFailures.isTransient(e, positions.failures(records.keySet()))) {
                 throw e;
             }
             // The record is not at fault, so the error handler must not count this attempt and skip it.
@@ -176,13 +187,12 @@ final class ExactlyOnceListener {
         ConsumerRecord<?, ?> first = records.get(0);
         ConsumerRecord<?, ?> last = records.get(records.size() - 1);
         PartitionPosition partition = Objects.requireNonNull(positions.loaded(id));
-        UUID topicId = partition.topicId();
         return store.run(session -> Positions.advance(
                 session,
                 positions.key(id),
                 partition.offset(),
-                new RecordId(topicId, first.offset(), epoch(first)),
-                new RecordId(topicId, last.offset(), epoch(last))));
+                partition.recordId(first.offset(), epoch(first)),
+                partition.recordId(last.offset(), epoch(last))));
     }
 
     private void notePassed(GroupPositions positions, TopicPartition id, ConsumerRecord<?, ?> last, boolean wasNew) {
@@ -197,13 +207,6 @@ final class ExactlyOnceListener {
 
     private static int epoch(ConsumerRecord<?, ?> record) {
         return record.leaderEpoch().orElse(-1);
-    }
-
-    static boolean isConnectionLoss(Throwable failure) {
-        return causes(failure)
-                .anyMatch(cause -> cause instanceof SQLException sql
-                        && sql.getSQLState() != null
-                        && sql.getSQLState().matches("08...|57P0.|25P03"));
     }
 
     /**

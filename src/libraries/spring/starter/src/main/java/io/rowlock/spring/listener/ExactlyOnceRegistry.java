@@ -1,6 +1,8 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.JvmExit;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.springframework.beans.factory.BeanFactory;
@@ -71,15 +73,16 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         // This would keep records across a rewind. An error handler could then seek behind one, beyond the position.
         properties.setPauseImmediate(false);
         properties.setAssignmentCommitOption(ContainerProperties.AssignmentCommitOption.NEVER);
+        BooleanSupplier isStopping = () -> !container.isRunning() || JvmExit.hasBegun();
         if (inbox != null) {
-            inbox.install(container, methods);
+            inbox.install(container, methods, isStopping);
             guarantees.inbox(endpoint, methods);
             return container;
         }
         // The default handler never gives up on a record, so it can retry a batch as a whole.
         boolean hasOwnHandler = container.getCommonErrorHandler() != null;
         properties.setMessageListener(ExactlyOnceListener.around(
-                Objects.requireNonNull(properties.getMessageListener()), store, hasOwnHandler));
+                Objects.requireNonNull(properties.getMessageListener()), store, hasOwnHandler, isStopping));
         if (!hasOwnHandler) {
             container.setCommonErrorHandler(RetryForever.handler());
         }

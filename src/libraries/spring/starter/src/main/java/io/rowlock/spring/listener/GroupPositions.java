@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Loads, rewinds and mirrors the positions of one consumer, as docs/design/sql-positions.md describes. Confined to its thread. */
+/** Loads, rewinds and mirrors the positions of one consumer, as docs/design/sql.md#positions describes. Confined to its thread. */
 final class GroupPositions {
 
     private static final Log LOG = LogFactory.getLog(GroupPositions.class);
@@ -100,7 +100,7 @@ final class GroupPositions {
             starts(due).forEach((id, start) -> {
                 // The offset's leader epoch lets the consumer detect a truncation.
                 consumer.seek(id, start);
-                Objects.requireNonNull(partitions.get(id)).loaded(start, topicIds.of(id));
+                Objects.requireNonNull(partitions.get(id)).loaded(key(id), start, topicIds.of(id));
             });
         } catch (WakeupException | InterruptException e) {
             throw e;
@@ -114,6 +114,11 @@ final class GroupPositions {
         StoredPositions<TopicPartition, OffsetAndMetadata> stored =
                 store.commit(session -> StoredPositions.read(session, types, ids));
         isMirrored = stored.isMirrored();
+        List<TopicPartition> changed =
+                ids.stream().filter(this::belongsToOtherTopic).toList();
+        if (!changed.isEmpty()) {
+            stored.moveIfNotBeyond(consumer.beginningOffsets(changed));
+        }
         Map<TopicPartition, OffsetAndMetadata> committed = consumer.committed(Set.copyOf(ids));
         topicIds.refresh(ids);
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
@@ -140,7 +145,27 @@ final class GroupPositions {
             // The consumer's own position still belongs to the former topic.
             consumer.seekToBeginning(List.of(id));
         }
-        return consumer.position(id);
+        long first = consumer.position(id);
+        long leftOut =
+                first == 0 ? 0 : first - consumer.beginningOffsets(List.of(id)).getOrDefault(id, first);
+        if (leftOut > 0) {
+            LOG.warn("Group " + group + " has no offset in " + id + ", and starts at offset " + first
+                    + ". That leaves out up to " + leftOut
+                    + " earlier records. To process them, stop its consumers and reset its offsets");
+        }
+        return first;
+    }
+
+    private boolean belongsToOtherTopic(TopicPartition id) {
+        return Objects.requireNonNull(partitions.get(id)).belongsToOtherTopic();
+    }
+
+    /** The most rewinds that one of these partitions has had since its last committed record. */
+    int failures(Collection<TopicPartition> ids) {
+        return ids.stream()
+                .mapToInt(id -> Objects.requireNonNull(partitions.get(id)).failures())
+                .max()
+                .orElse(0);
     }
 
     private boolean isRecreated(TopicPartition id) {
@@ -166,14 +191,16 @@ final class GroupPositions {
     /** Reads partitions again from their stored positions, after a backoff. */
     void rewind(Collection<TopicPartition> ids, RuntimeException cause) {
         Throwable rootCause = NestedExceptionUtils.getMostSpecificCause(cause);
-        if (SqlFailures.isOtherTopic(rootCause)) {
+        boolean isOtherTopic = SqlFailures.isOtherTopic(rootCause);
+        // The next load can move the position, so the first such failure is no error.
+        if (isOtherTopic && ids.stream().anyMatch(this::belongsToOtherTopic)) {
             LOG.error(
                     "Group " + group + " cannot continue in " + ids + ". Reset its offsets if the topic was re-created,"
                             + " or call rowlock.move_positions if it was promoted: " + rootCause);
         } else {
             LOG.warn("Group " + group + " reads " + ids + " again from the stored positions: " + rootCause);
         }
-        ids.forEach(id -> Objects.requireNonNull(partitions.get(id)).rewind());
+        ids.forEach(id -> Objects.requireNonNull(partitions.get(id)).rewind(isOtherTopic));
     }
 
     /** Makes a record a batch of its own when it is fetched again, so that the error handler receives no other record with it. */
@@ -205,7 +232,7 @@ final class GroupPositions {
             }
             int epoch = next.leaderEpoch().orElse(-1);
             try {
-                RecordId record = new RecordId(partition.topicId(), last, epoch);
+                RecordId record = partition.recordId(last, epoch);
                 partition.passed(
                         last,
                         epoch,

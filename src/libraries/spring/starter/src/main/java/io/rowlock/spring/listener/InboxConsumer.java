@@ -43,10 +43,14 @@ final class InboxConsumer implements InvocationHandler {
     private final InboxDecoder decoder;
     private final boolean startsAtEnd;
     private final BooleanSupplier isPaused;
+    private final BooleanSupplier isStopping;
     private final Semaphore wakeups = new Semaphore(0);
 
     /** The record of the last poll, until it has an outcome. */
     private @Nullable InboxRecord current;
+
+    /** A record that was not at fault, until its attempt is returned. An expired reservation would count as a crash. */
+    private @Nullable InboxRecord unreleased;
 
     private boolean isOpen;
     private int failures;
@@ -58,7 +62,9 @@ final class InboxConsumer implements InvocationHandler {
             Inbox inbox,
             InboxDecoder decoder,
             boolean startsAtEnd,
-            BooleanSupplier isPaused) {
+            BooleanSupplier isPaused,
+            BooleanSupplier isStopping) {
+        this.isStopping = isStopping;
         this.consumer = consumer;
         this.store = store;
         this.inbox = inbox;
@@ -95,7 +101,10 @@ final class InboxConsumer implements InvocationHandler {
                         && equals(Proxy.getInvocationHandler(arguments[0]));
             }
             case "wakeup" -> wakeups.release();
-            case "close" -> decoder.close();
+            case "close" -> {
+                release(current == null ? unreleased : claim());
+                decoder.close();
+            }
             default -> {}
         }
         return ReflectionUtils.invokeMethod(method, consumer, arguments);
@@ -132,6 +141,7 @@ final class InboxConsumer implements InvocationHandler {
                 Map<Integer, Long> starts = starts();
                 isOpen = store.commit(session -> inbox.open(session, starts));
             }
+            releaseIfOwed();
             InboxRecord record = isPaused.getAsBoolean()
                     ? null
                     : store.commit(inbox::reserve).orElse(null);
@@ -198,11 +208,30 @@ final class InboxConsumer implements InvocationHandler {
         } catch (RuntimeException e) {
             boolean rollbackFailed =
                     e instanceof TransactionSystemException ended && ended.getApplicationException() != null;
-            if (isTaken.get() && !ExactlyOnceListener.isConnectionLoss(e) && !rollbackFailed) {
+            if (isTaken.get() && !SqlFailures.isTransient(e) && !rollbackFailed) {
                 countFailure(record, e);
                 throw e;
             }
+            if (!SqlFailures.isConflict(e)) {
+                backOff(e);
+            }
+            release(record);
+        }
+    }
+
+    private void release(@Nullable InboxRecord record) {
+        unreleased = record;
+        try {
+            releaseIfOwed();
+        } catch (RuntimeException e) {
             backOff(e);
+        }
+    }
+
+    private void releaseIfOwed() {
+        if (unreleased != null) {
+            store.commit(unreleased::release);
+            unreleased = null;
         }
     }
 
@@ -215,6 +244,12 @@ final class InboxConsumer implements InvocationHandler {
     }
 
     private void countFailure(InboxRecord record, Exception reason) {
+        if (isStopping.getAsBoolean()) {
+            LOG.info(
+                    "An attempt in inbox " + inbox.name() + " has failed during a stop, and does not count: " + reason);
+            release(record);
+            return;
+        }
         LOG.warn(
                 "Attempt " + (record.attempts() + 1) + " for offset " + record.offset() + " of partition "
                         + record.partition() + " in inbox " + inbox.name() + " failed",
@@ -226,7 +261,6 @@ final class InboxConsumer implements InvocationHandler {
         }
     }
 
-    /** A reserved record returns when its reservation ends. */
     private void backOff(RuntimeException failure) {
         LOG.warn("A listener cannot use inbox " + inbox.name() + ", and retries: " + SqlFailures.of(failure));
         pauseMillis = Positions.backoffMillis(++failures);

@@ -37,9 +37,10 @@ final class InboxListener implements CommonErrorHandler {
 
     private final PositionStore store;
 
-    // Both are set before the container starts.
+    // These are set before the container starts.
     private @Nullable Inbox inbox;
     private BooleanSupplier isPaused = () -> false;
+    private BooleanSupplier isStopping = () -> false;
 
     InboxListener(PositionStore store) {
         this.store = store;
@@ -67,10 +68,11 @@ final class InboxListener implements CommonErrorHandler {
                 Objects.requireNonNull(inbox),
                 new InboxDecoder(factory, settings),
                 reset.equals("latest"),
-                isPaused);
+                isPaused,
+                isStopping);
     }
 
-    void install(AbstractMessageListenerContainer<?, ?> container, ListenerMethods methods) {
+    void install(AbstractMessageListenerContainer<?, ?> container, ListenerMethods methods, BooleanSupplier stops) {
         ContainerProperties properties = container.getContainerProperties();
         Object listener = Objects.requireNonNull(properties.getMessageListener());
         String[] topics = properties.getTopics();
@@ -85,6 +87,7 @@ final class InboxListener implements CommonErrorHandler {
                 name -> own.getProperty(PREFIX + name),
                 own.getProperty(DEAD_LETTER_TOPIC));
         isPaused = container::isPauseRequested;
+        isStopping = stops;
         if (container.getCommonErrorHandler() != null) {
             LOG.warn("Listener " + methods.name()
                     + " does not use its error handler, because its inbox retries records. For dead letters, set "

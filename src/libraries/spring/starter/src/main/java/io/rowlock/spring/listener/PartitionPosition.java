@@ -1,6 +1,9 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.EpochFloor;
+import io.rowlock.positions.PositionKey;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.Positions.RecordId;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -22,6 +25,8 @@ final class PartitionPosition {
     private long lastFetched = NONE;
     private long isolated = NONE;
     private int failures;
+    private @Nullable EpochFloor epochs;
+    private boolean belongsToOtherTopic;
     private long loadAtNanos = System.nanoTime();
 
     boolean isLoaded() {
@@ -36,15 +41,27 @@ final class PartitionPosition {
         return Math.max(0, loadAtNanos - System.nanoTime());
     }
 
-    UUID topicId() {
-        return Objects.requireNonNull(topicId);
+    /** Identifies a record that was fetched since the load. */
+    RecordId recordId(long offset, int leaderEpoch) {
+        return new RecordId(topicId, offset, Objects.requireNonNull(epochs).of(offset, leaderEpoch));
+    }
+
+    /** The number of rewinds since the last committed record. */
+    int failures() {
+        return failures;
+    }
+
+    /** Whether the last rewind has found that the stored position has another topic id. */
+    boolean belongsToOtherTopic() {
+        return belongsToOtherTopic;
     }
 
     boolean wasLoadedForAnotherTopic(UUID currentTopicId) {
         return topicId != null && !topicId.equals(currentTopicId);
     }
 
-    void loaded(OffsetAndMetadata start, UUID currentTopicId) {
+    void loaded(PositionKey key, OffsetAndMetadata start, UUID currentTopicId) {
+        epochs = new EpochFloor(key, start.offset(), start.leaderEpoch().orElse(-1));
         topicId = currentTopicId;
         position = start;
         mirrored = start;
@@ -89,7 +106,8 @@ final class PartitionPosition {
     }
 
     /** Discards the fetched records. The position is loaded again after a backoff. */
-    void rewind() {
+    void rewind(boolean forOtherTopic) {
+        belongsToOtherTopic = forOtherTopic;
         unload();
         long delay = Positions.backoffMillis(++failures);
         loadAtNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay);

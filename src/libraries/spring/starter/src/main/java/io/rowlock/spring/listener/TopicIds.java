@@ -22,7 +22,13 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InterruptException;
 import org.jspecify.annotations.Nullable;
 
-/** Requests the ids of a consumer's topics with an admin client, because Kafka's consumer does not reveal them. Confined to its thread. */
+/**
+ * Requests the ids of a consumer's topics with an admin client, because Kafka's consumer does not reveal them. Confined
+ * to its thread.
+ *
+ * <p>A new id rewinds the partition. If the broker that responds has not seen the re-creation of the topic yet, it goes
+ * unnoticed until the consumer next updates its metadata.
+ */
 final class TopicIds implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -221,21 +221,15 @@ class ExactlyOnceListenerTest {
     }
 
     @Test
-    void topicThatIsRecreatedUnderARunningConsumerWaitsForAReset(
-            @Autowired CapturedLog log, @Autowired ConfigurableApplicationContext context) throws Exception {
+    void topicThatIsRecreatedUnderARunningConsumerContinuesItsOffsets(@Autowired ConfigurableApplicationContext context)
+            throws Exception {
         broker.createTopic("recreated", 1);
         sendWithNewProducer("recreated", "old");
         container("recreated").start();
         awaitCommitted("recreated", 1);
         recreateBetweenTwoPolls(context, "recreated", "a", "b", "z");
 
-        Wait.until(
-                "the error",
-                () -> !log.linesWith("ERROR Group recreated cannot continue").isEmpty());
-        assertThat(Listeners.ATTEMPTS).doesNotContainKeys("recreated a", "recreated b", "recreated z");
-
-        jdbc.execute("SELECT rowlock.reset_position('recreated', 'recreated', 0, 0)");
-        assertBookedOnce("recreated", 3, "old", "a", "b", "z");
+        assertBookedOnce("recreated", 4, "old", "a", "b", "z");
     }
 
     /** The cluster's database deletes a position with its topic. */

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends dead letters back to their source topics, for one request. It handles each partition's letters in order and stops at the
  * first failure, so an offset describes the progress exactly.
+ *
+ * <p>A redrive of all dead letters holds a {@code GroupLock} on its progress group, so only one runs at a time.
  */
 final class Redrive {
 

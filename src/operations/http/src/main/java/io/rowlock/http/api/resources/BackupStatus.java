@@ -25,15 +25,15 @@ record BackupStatus(
         @Schema("Why the backup is behind.") @Nullable String problem) {
 
     /** Returns null unless a node reports a bucket, because the stored state outlives the bucket's settings. */
-    static @Nullable BackupStatus of(BackupState state, NodeReadings readings) {
+    static @Nullable BackupStatus of(BackupState state, String problem, NodeReadings readings) {
         return readings.byNode().values().stream()
                 .filter(reading -> !reading.byLabel(BrokerMetrics.BACKUP_AGE).isEmpty())
                 .findFirst()
-                .map(reading -> at(state, reading.timeMs()))
+                .map(reading -> at(state, problem, reading.timeMs()))
                 .orElse(null);
     }
 
-    private static BackupStatus at(BackupState state, long nowMillis) {
+    private static BackupStatus at(BackupState state, String problem, long nowMillis) {
         boolean complete = state.recoverableAtMillis() >= 0;
         return new BackupStatus(
                 state.location().isEmpty() ? null : state.location(),
@@ -41,6 +41,6 @@ record BackupStatus(
                 complete ? state.recoverableAtMillis() : null,
                 complete ? Math.max(0, nowMillis - state.recoverableAtMillis()) : null,
                 state.bytes(),
-                state.problem().isEmpty() ? null : state.problem());
+                problem.isEmpty() ? null : problem);
     }
 }

@@ -16,6 +16,7 @@ import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.request.Parameters;
 import io.rowlock.http.api.request.Routes;
 import io.rowlock.http.json.Schema;
+import io.rowlock.protocol.acl.AclOperation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -133,7 +134,8 @@ public final class ClusterRoutes {
                         led.getOrDefault(node.id(), List.of()).size(),
                         replicas.getOrDefault(node.id(), 0)))
                 .toList();
-        BackupStatus backup = BackupStatus.of(stats.backup(), readings);
+        BackupStatus backup = BackupStatus.of(
+                stats.backup(), stats.backupProblem(topic -> call.may(AclOperation.DESCRIBE, topic)), readings);
         return new ClusterOverview(
                 readings.cluster().id(),
                 call.gateway().nodeId(),

@@ -6,14 +6,19 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.http.HttpProblem;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.Page;
+import io.rowlock.http.api.request.Parameter;
 import io.rowlock.http.api.resources.OutboxQueries.RowContent;
 import io.rowlock.http.json.Int64;
 import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.acl.AclOperation;
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and resolves the failed keys of the inboxes in an outbox's database. Shows only topics that the user may describe. */
@@ -21,8 +26,31 @@ record InboxQueries(OutboxQueries database) {
 
     private static final System.Logger LOG = System.getLogger(InboxQueries.class.getName());
 
-    private static final String FAILED =
-            " FROM rowlock.inbox_record JOIN rowlock.inbox USING (sink_id) WHERE last_error IS NOT NULL";
+    private static final String FAILED_TOPIC =
+            "SELECT topic FROM rowlock.inbox_record JOIN rowlock.inbox USING (sink_id) WHERE last_error IS NOT NULL AND id = ?";
+
+    static final Parameter<String> INBOX = Parameter.text("inbox", "Only the keys of this inbox.");
+    static final Parameter<String> FILTER = Parameter.text(
+            "filter",
+            "Only keys with this text in the inbox's name or the last error, in any case, or exactly in the key."
+                    + " The error and the key need Read on the topic.");
+
+    private static final int RETRIES_MAX = 10_000;
+    private static final int RETRIES_PER_STATEMENT = 500;
+
+    /** A reserved record is not due either, but only because a worker is processing it. */
+    private static final String POSTPONED = "(due = 'infinity' OR due > pg_catalog.now() AND NOT is_reserved)";
+
+    private static final String MATCHING = """
+            SELECT id, topic, %s AS is_postponed, strpos(lower(name), lower(part)) > 0 AS name_matches
+            FROM rowlock.inbox_record JOIN rowlock.inbox USING (sink_id), (SELECT ?::text AS part, ?::text AS wanted) AS filter
+            WHERE last_error IS NOT NULL AND wanted IN ('', name) AND (strpos(lower(name), lower(part)) > 0
+                OR strpos(lower(last_error), lower(part)) > 0 OR position(convert_to(part, 'UTF8') IN key) > 0)
+            ORDER BY id LIMIT ?""".formatted(POSTPONED);
+
+    private static final String RETRY = """
+            SELECT count(*) FILTER (WHERE rowlock.retry_inbox_record(id))
+            FROM (SELECT id FROM rowlock.inbox_record WHERE id = ANY (?) AND %s FOR UPDATE SKIP LOCKED) AS locked""".formatted(POSTPONED);
 
     private static final String KEYS = """
             SELECT id, inbox, topic, partition, record_offset, records, attempts, floor(extract(epoch FROM due) * 1000.0)::bigint AS due_ms,
@@ -51,11 +79,18 @@ record InboxQueries(OutboxQueries database) {
 
             @JsonUnwrapped @Nullable RowContent content) {}
 
+    record RetriedKeys(
+            int retried,
+
+            @Schema("The number of keys above the limit. Repeat the request to retry them.")
+            int remaining) {}
+
+    private record Match(long id, boolean postponed, boolean readable, boolean nameMatches) {}
+
     Page<InboxKey> failedKeys(Call call) {
         return database.use(call, connection -> {
-            Page<Long> ids = call.parameters()
-                    .page(findFailed(
-                            call, connection, " ORDER BY id LIMIT ?", OutboxQueries.ROWS_MAX, row -> row.getLong(1)));
+            Page<Long> ids =
+                    call.parameters().page(findMatching(call, connection)).map(Match::id);
             if (ids.items().isEmpty()) {
                 return new Page<>(List.of(), ids.total());
             }
@@ -81,13 +116,58 @@ record InboxQueries(OutboxQueries database) {
                 content);
     }
 
-    /** A database with older SQL has no inboxes. */
-    private static <T> List<T> findFailed(
-            Call call, Connection connection, String clause, long parameter, OutboxQueries.Sql<ResultSet, T> reader)
-            throws SQLException {
-        return OutboxQueries.hasTable(connection, "inbox")
-                ? visibleRows(call, connection, "SELECT id, topic" + FAILED + clause, reader, parameter)
-                : List.of();
+    /** Returns the failed keys that the parameters select. A database with older SQL has no inboxes, and no text has a NUL. */
+    private static List<Match> findMatching(Call call, Connection connection) throws SQLException {
+        String part = Objects.requireNonNullElse(call.parameters().find(FILTER), "");
+        String inbox = Objects.requireNonNullElse(call.parameters().find(INBOX), "");
+        if ((part + inbox).indexOf('\0') >= 0 || !OutboxQueries.hasTable(connection, "inbox")) {
+            return List.of();
+        }
+        Map<String, Boolean> readable = new HashMap<>();
+        OutboxQueries.Sql<ResultSet, Match> match = row -> new Match(
+                row.getLong("id"),
+                row.getBoolean("is_postponed"),
+                readable.computeIfAbsent(row.getString("topic"), topic -> call.may(AclOperation.READ, topic)),
+                row.getBoolean("name_matches"));
+        // A match in a key or an error would reveal that content to a user who may not read it.
+        return visibleRows(call, connection, MATCHING, match, part, inbox, OutboxQueries.ROWS_MAX).stream()
+                .filter(each -> each.nameMatches() || each.readable())
+                .toList();
+    }
+
+    RetriedKeys retryAll(Call call) {
+        call.requireAlterCluster();
+        return database.use(call, connection -> {
+            List<Long> ids = findMatching(call, connection).stream()
+                    .filter(each -> each.readable() && each.postponed())
+                    .map(Match::id)
+                    .toList();
+            int end = Math.min(ids.size(), RETRIES_MAX);
+            int retried = 0;
+            try {
+                for (int start = 0; start < end; start += RETRIES_PER_STATEMENT) {
+                    retried += retryBatch(connection, ids.subList(start, Math.min(end, start + RETRIES_PER_STATEMENT)));
+                }
+            } finally {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "{0} retried {1} inbox keys in the database {2}",
+                        call.caller().principal(),
+                        retried,
+                        call.name("outbox"));
+            }
+            return new RetriedKeys(retried, ids.size() - end);
+        });
+    }
+
+    private static int retryBatch(Connection connection, List<Long> ids) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(RETRY)) {
+            statement.setQueryTimeout(OutboxQueries.TIMEOUT_SECONDS);
+            statement.setArray(1, connection.createArrayOf("bigint", ids.toArray()));
+            try (ResultSet result = statement.executeQuery()) {
+                return result.next() ? result.getInt(1) : 0;
+            }
+        }
     }
 
     void retry(Call call, long id) {
@@ -101,7 +181,9 @@ record InboxQueries(OutboxQueries database) {
     private void resolve(Call call, long id, String function, String outcome) {
         call.requireAlterCluster();
         boolean existed = database.use(call, connection -> {
-            List<String> topics = findFailed(call, connection, " AND id = ?", id, row -> row.getString("topic"));
+            List<String> topics = OutboxQueries.hasTable(connection, "inbox")
+                    ? visibleRows(call, connection, FAILED_TOPIC, row -> row.getString("topic"), id)
+                    : List.of();
             if (topics.isEmpty()) {
                 return false;
             }

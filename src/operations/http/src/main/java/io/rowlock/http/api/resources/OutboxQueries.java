@@ -27,7 +27,7 @@ final class OutboxQueries {
     private static final System.Logger LOG = System.getLogger(OutboxQueries.class.getName());
 
     private static final int CONNECTIONS_MAX = 2;
-    private static final int TIMEOUT_SECONDS = 2;
+    static final int TIMEOUT_SECONDS = 2;
     static final int ROWS_MAX = 100_000;
     static final int CONTENT_BYTES = 1024;
 

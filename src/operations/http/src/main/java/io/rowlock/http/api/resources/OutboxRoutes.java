@@ -106,7 +106,18 @@ public final class OutboxRoutes {
                         "List the waiting and held keys of the database's inboxes")
                 .description(rights + " Covers the first 100,000 keys.")
                 .parameters(Parameters.PAGED)
+                .parameters(InboxQueries.INBOX, InboxQueries.FILTER)
                 .returnsPage(InboxQueries.InboxKey.class, "by id", queries::failedKeys);
+        api.post("/outboxes/{outbox}/inbox-keys/retry", "retryInboxKeys", "Retry all waiting and held keys")
+                .description("""
+                        Needs Alter on the cluster, and retries up to 10,000 keys of the topics that the user may read.
+                        Skips the keys that are already due, or that a worker is processing. After a failure, some keys may be due.
+                        """)
+                .parameters(InboxQueries.INBOX, InboxQueries.FILTER)
+                .returns(
+                        InboxQueries.RetriedKeys.class,
+                        "The keys are due, with all their attempts.",
+                        queries::retryAll);
         String changeRights = "Needs Alter on the cluster, and Read on the inbox's topic.";
         api.post("/outboxes/{outbox}/inbox-keys/{record}/retry", "retryInboxRecord", "Retry the failed record of a key")
                 .description(changeRights)

@@ -2,6 +2,7 @@ package io.rowlock.http.api.resources;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.FactorChange;
 import io.rowlock.admin.LogSizes;
 import io.rowlock.admin.Offsets;
 import io.rowlock.admin.RecordDeletion;
@@ -69,6 +70,15 @@ public final class TopicRoutes {
             @Schema("The new total.") @Input(required = true, min = 1)
             int count) {}
 
+    record ReplicationFactor(
+            @Input(required = true, min = 1, max = Short.MAX_VALUE)
+            int count) {}
+
+    record ReplicationProgress(
+            @Schema("0 once the change is complete.") int partitionsLeft,
+            long bytesLeft,
+            @Schema("The nodes that the change waits for.") List<Integer> nodesDown) {}
+
     record Purge(
             @Schema("Default is all.") @Input(notEmpty = true)
             List<Integer> partitions) {}
@@ -112,6 +122,13 @@ public final class TopicRoutes {
                         "The partitions exist.",
                         (call, body) ->
                                 TopicChanges.addPartitions(call.session(), call.name("topic"), body.count(), false));
+        api.put("/topics/{topic}/replication-factor", "setReplicationFactor", "Change the replication factor")
+                .description("""
+                        Starts the reassignments, which complete by themselves. Repeat the request until no partition is left: the last
+                        one removes the throttle. Needs Describe, DescribeConfigs, Alter and AlterConfigs on the cluster.
+                        """)
+                .accepts(ReplicationFactor.class)
+                .returns(200, ReplicationProgress.class, "What is left to do.", TopicRoutes::setFactor);
         api.post("/topics/{topic}/purge", "purgeRecords", "Delete all records of a topic, or of some partitions")
                 .description("""
                         Moves each start offset to the end offset. Settings and committed offsets stay. Needs Delete on the topic.
@@ -144,6 +161,11 @@ public final class TopicRoutes {
         Long size(Topics.Partition partition) {
             return partition.leader() == null ? null : sizes.of(partition.id()).get(partition.leader());
         }
+    }
+
+    private static ReplicationProgress setFactor(Call call, ReplicationFactor body) {
+        FactorChange.Remainder left = new FactorChange(call.session(), call.name("topic"), body.count()).advance();
+        return new ReplicationProgress(left.moves().size(), left.bytes(), List.copyOf(left.nodesDown()));
     }
 
     private static void purge(Call call, Purge body) {

@@ -1,18 +1,28 @@
 package io.rowlock.http.api.resources;
 
 import io.rowlock.admin.Topics;
+import io.rowlock.broker.partition.metrics.TopicWriter;
+import io.rowlock.broker.partition.metrics.TopicWriters;
 import io.rowlock.broker.stats.NodeStats;
 import io.rowlock.broker.stats.TrafficHistory;
 import io.rowlock.http.api.request.Call;
 import io.rowlock.http.api.request.OperationGroup;
+import io.rowlock.http.api.request.Parameters;
+import io.rowlock.http.api.request.PartialPage;
 import io.rowlock.http.api.request.Routes;
 import io.rowlock.http.json.Schema;
 import io.rowlock.protocol.message.NodeStatsResponse.TrafficRate;
+import io.rowlock.protocol.message.NodeStatsResponse.WriterRate;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** The recent traffic of the cluster and of a topic. */
+/** The recent traffic of the cluster and of a topic, and who writes to a topic. */
 public final class TrafficRoutes {
 
     @Schema("The sum over the nodes that responded. A node keeps 15 minutes, in memory.")
@@ -30,6 +40,16 @@ public final class TrafficRoutes {
                     sentBytes + other.sentBytes());
         }
     }
+
+    @Schema(name = "TopicWriter")
+    record WriterSummary(
+            @Schema(oneOf = {"client", "outbox", "link", "dead-letters", "others"})
+            String kind,
+
+            @Schema("Null unless the writer is a client.") @Nullable
+            String clientId,
+
+            @Schema("The average of the last minute.") double recordsPerSecond) {}
 
     private TrafficRoutes() {}
 
@@ -49,6 +69,51 @@ public final class TrafficRoutes {
                     Topics.of(call.session(), call.name("topic"));
                     return traffic(call, stats.get(), call.name("topic"));
                 });
+        api.get("/topics/{topic}/writers", "listTopicWriters", "List who has recently written to a topic")
+                .description("""
+                        A node counts 20 client ids of a topic separately, and forgets a writer after 5 idle minutes.
+                        Further clients count as `others`, and so do all clients unless the user has Describe on the cluster.
+                        """)
+                .parameters(Parameters.PAGED)
+                .returnsPartialPage(WriterSummary.class, "highest rate first", call -> writers(call, stats.get()));
+    }
+
+    private static PartialPage<WriterSummary> writers(Call call, NodeStats stats) {
+        String topic = call.name("topic");
+        // This fails unless the topic exists, and the user may describe it.
+        Topics.of(call.session(), topic);
+        NodeReadings readings = NodeReadings.gather(call, node -> stats.readTraffic(node, topic));
+        return call.parameters()
+                .page(sumWriters(readings.byNode().values(), call.mayDescribeCluster()))
+                .withUnreachable(readings.unreachable());
+    }
+
+    static List<WriterSummary> sumWriters(Collection<NodeStats.Reading> readings, boolean showsClients) {
+        Map<TopicWriter, Double> rates = new LinkedHashMap<>();
+        for (NodeStats.Reading reading : readings) {
+            for (WriterRate rate : reading.writers()) {
+                TopicWriter writer = new TopicWriter(rate.kind(), rate.clientId());
+                rates.merge(
+                        writer.isClient() && !showsClients ? TopicWriter.OTHERS : writer, rate.records(), Double::sum);
+            }
+            // A node of release 1.1.0 reports only the total.
+            double total = reading.traffic().stream()
+                    .limit(TopicWriters.RATE_INTERVALS)
+                    .mapToDouble(TrafficRate::receivedRecords)
+                    .average()
+                    .orElse(0);
+            if (reading.writers().isEmpty() && total > 0) {
+                rates.merge(TopicWriter.OTHERS, total, Double::sum);
+            }
+        }
+        return rates.entrySet().stream()
+                .map(each -> new WriterSummary(
+                        each.getKey().kind(),
+                        each.getKey().isClient() ? each.getKey().clientId() : null,
+                        each.getValue()))
+                .sorted(Comparator.comparingDouble(WriterSummary::recordsPerSecond)
+                        .reversed())
+                .toList();
     }
 
     private static Traffic traffic(Call call, NodeStats stats, String topic) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertTest {
     @ParameterizedTest
-    @ValueSource(strings = {"docs/manage/doctor.md", "src/operations/http/src/main/resources/openapi.yaml"})
+    @ValueSource(strings = {"docs/manage/troubleshooting.md", "src/operations/http/src/main/resources/openapi.yaml"})
     void everyKindOfProblemIsDocumented(String file) {
         assertThat(ProjectLayout.root().resolve(file))
                 .content()

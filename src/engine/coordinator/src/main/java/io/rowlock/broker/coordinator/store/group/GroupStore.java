@@ -60,7 +60,8 @@ public interface GroupStore {
      *
      * <p>An offset expires {@code retention} after its commit, unless the commit gave its own retention (KIP-211). An
      * empty group with a protocol type must also have been empty for that long. A group with members must be stable and
-     * not subscribe to the topic. An offset does not expire while its partition has a pending offset.
+     * not subscribe to the topic. An offset does not expire while its partition has a pending offset, or
+     * while the topic's {@code retention.consumers} names its group.
      */
     CompletionStage<Set<String>> expireOffsets(Map<Integer, Long> held, Duration retention);
 

@@ -1,0 +1,263 @@
+-- Sinks, which copy a topic into this database, and the intake of scheduled records.
+-- The functions sink_* are the nodes'. Those with SECURITY DEFINER also serve the login of a table's owner, for that owner's sinks only.
+
+CREATE OR REPLACE FUNCTION rowlock.check_sink_count() RETURNS void
+LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF (SELECT count(*) FROM rowlock.sink WHERE active) > 100 THEN
+        RAISE EXCEPTION 'This database already has 100 sinks, which is the limit: remove one that rowlock.v_sinks lists'
+            USING ERRCODE = 'program_limit_exceeded';
+    END IF;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.open_intake(topic text) RETURNS text
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    intake text := topic || '.scheduled';
+BEGIN
+    PERFORM rowlock.check_topic_name(topic);
+    PERFORM rowlock.check_topic_name(intake);
+    INSERT INTO rowlock.sink (mode, topic, role_name, target_topic) VALUES ('intake', intake, session_user, open_intake.topic)
+    ON CONFLICT (target_topic) DO NOTHING;
+    PERFORM rowlock.check_creator(coalesce(s.owner_role, s.role_name), format('The intake "%s"', intake))
+    FROM rowlock.sink AS s WHERE s.target_topic = open_intake.topic AND s.active;
+    -- A node may have read records with the rights of the previous role. The new token rejects that write.
+    UPDATE rowlock.sink AS s SET active = true, role_name = session_user, owner_role = DEFAULT, problem = NULL, token = (random() * 4e18)::bigint
+    WHERE s.target_topic = open_intake.topic AND NOT s.active;
+    PERFORM rowlock.check_sink_count();
+    RETURN intake;
+END
+$$;
+COMMENT ON FUNCTION rowlock.open_intake IS 'Lets producers schedule records for a topic, and returns the topic that they write to';
+
+-- The positions stay. Without them, opening the intake again would schedule its records a second time.
+CREATE OR REPLACE FUNCTION rowlock.close_intake(topic text) RETURNS boolean
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    closed rowlock.sink;
+BEGIN
+    UPDATE rowlock.sink SET active = false, problem = NULL WHERE target_topic = $1 AND active AND mode = 'intake' RETURNING * INTO closed;
+    PERFORM rowlock.check_creator(coalesce(closed.owner_role, closed.role_name), format('The intake "%s"', closed.topic)) WHERE FOUND;
+    RETURN FOUND;
+END
+$$;
+COMMENT ON FUNCTION rowlock.close_intake IS 'Stops reading the intake of a topic. False if it is not open';
+
+CREATE OR REPLACE FUNCTION rowlock.discard_sink_parked(id bigint) RETURNS boolean
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    WITH parked AS (DELETE FROM rowlock.sink_parked AS p WHERE p.id = $1 RETURNING 1)
+    SELECT EXISTS (SELECT FROM parked)
+$$;
+COMMENT ON FUNCTION rowlock.discard_sink_parked IS 'Deletes a record that a sink has parked';
+
+-- The first step of each write: advances the positions and parks records. Returns null and changes nothing if the token differs.
+CREATE OR REPLACE FUNCTION rowlock.sink_advance(
+    wanted_id bigint, expected_token bigint, next_token bigint, read_topic_id uuid,
+    partitions integer[], leader_epochs integer[], next_offsets bigint[], end_offsets bigint[],
+    park_partitions integer[], park_offsets bigint[], park_keys bytea[], park_values bytea[], park_reasons text[], park_messages text[])
+RETURNS rowlock.sink LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' AS $$
+DECLARE
+    advanced rowlock.sink;
+BEGIN
+    SELECT * INTO advanced FROM rowlock.sink WHERE id = wanted_id AND token = expected_token AND active FOR NO KEY UPDATE;
+    IF NOT FOUND THEN
+        RETURN NULL;
+    END IF;
+    IF advanced.topic_id <> read_topic_id THEN
+        DELETE FROM rowlock.sink_position WHERE sink_id = wanted_id;
+    END IF;
+    UPDATE rowlock.sink SET token = next_token, topic_id = read_topic_id WHERE id = wanted_id;
+    INSERT INTO rowlock.sink_position SELECT wanted_id, * FROM unnest(partitions, leader_epochs, next_offsets, end_offsets)
+    ON CONFLICT (sink_id, partition) DO UPDATE
+    SET leader_epoch = excluded.leader_epoch, next_offset = excluded.next_offset, end_offset = excluded.end_offset;
+    INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, key, value, reason, message)
+    SELECT wanted_id, * FROM unnest(park_partitions, park_offsets, park_keys, park_values, park_reasons, park_messages);
+    RETURN advanced;
+END
+$$;
+
+-- Schedules and cancels records in their order. A record without a due time is a cancel.
+-- Returns the number of records that it parked, or null if sink_advance has rejected the write.
+CREATE OR REPLACE FUNCTION rowlock.sink_write_intake(
+    intake rowlock.sink, partitions integer[], offsets bigint[], record_keys bytea[], record_values bytea[], headers text[],
+    ids text[], due_millis bigint[])
+RETURNS integer LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    r record;
+    names text[];
+    contents bytea[];
+    bytes bigint;
+    parked integer := 0;
+BEGIN
+    IF intake.id IS NULL THEN
+        RETURN NULL;
+    END IF;
+    FOR r IN
+        SELECT u.*, intake.topic || coalesce('/' || u.own_id, '@' || gen_random_uuid()) AS id
+        FROM unnest(partitions, offsets, record_keys, record_values, headers, ids, due_millis)
+            AS u (partition, record_offset, key, value, header_json, own_id, millis)
+    LOOP
+        IF r.millis IS NULL THEN
+            DELETE FROM rowlock.scheduled WHERE id = r.id COLLATE "C" AND topic = intake.target_topic;
+            CONTINUE;
+        END IF;
+        names := NULL;
+        contents := NULL;
+        bytes := coalesce(octet_length(r.key), 0) + coalesce(octet_length(r.value), 0);
+        IF r.header_json IS NOT NULL THEN
+            SELECT * INTO names, contents FROM rowlock.outbox_headers(r.header_json::jsonb);
+            bytes := bytes + (SELECT sum(2 + octet_length(n) + coalesce(octet_length(c), 0)) FROM unnest(names, contents) AS h (n, c));
+        END IF;
+        INSERT INTO rowlock.scheduled (id, due, size, role_name, topic, key, value, header_keys, header_values, owner_role)
+        VALUES (r.id, to_timestamp(r.millis / 1000) + r.millis % 1000 * interval '1 ms', bytes, intake.role_name, intake.target_topic,
+            r.key, r.value, names, contents, intake.owner_role)
+        ON CONFLICT ON CONSTRAINT scheduled_pkey DO NOTHING;
+        IF NOT FOUND THEN
+            parked := parked + 1;
+            INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, key, value, reason, message)
+            VALUES (intake.id, r.partition, r.record_offset, r.key, r.value, 'DUPLICATE_ID',
+                format('A record with the id "%s" is already scheduled', r.id));
+        END IF;
+    END LOOP;
+    RETURN parked;
+END
+$$;
+
+-- It skips a row that an application has locked. The node reports again after its next read of the sinks.
+CREATE OR REPLACE FUNCTION rowlock.sink_report(wanted_id bigint, new_problem text) RETURNS void
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    UPDATE rowlock.sink SET problem = $2 WHERE id = (SELECT id FROM rowlock.sink WHERE id = $1 AND active FOR NO KEY UPDATE SKIP LOCKED)
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.retry_sink_parked(id bigint) RETURNS boolean
+LANGUAGE sql SET search_path = pg_catalog, pg_temp AS $$
+    WITH due AS (UPDATE rowlock.sink_parked AS p SET retry_at = now() WHERE p.id = $1 AND p.record_millis IS NOT NULL AND NOT p.is_replaced RETURNING 1),
+    replaced AS (DELETE FROM rowlock.sink_parked AS p WHERE p.id = $1 AND p.is_replaced RETURNING 1)
+    SELECT EXISTS (TABLE due UNION ALL TABLE replaced)
+$$;
+COMMENT ON FUNCTION rowlock.retry_sink_parked IS 'Makes a sink try a parked record again. False unless the row has a whole record';
+
+CREATE OR REPLACE FUNCTION rowlock.sink_check_writer(wanted_id bigint) RETURNS void
+LANGUAGE plpgsql STABLE SET search_path = pg_catalog, pg_temp AS $$
+BEGIN
+    IF NOT pg_has_role(session_user, current_user, 'MEMBER')
+        AND NOT EXISTS (SELECT FROM rowlock.sink WHERE id = wanted_id AND as_owner AND role_name = session_user) THEN
+        RAISE EXCEPTION 'Role "%" does not write the table of sink %', session_user, wanted_id USING ERRCODE = 'insufficient_privilege';
+    END IF;
+END
+$$;
+
+CREATE OR REPLACE FUNCTION rowlock.sink_records(
+    partitions integer[], offsets bigint[], record_keys bytea[], record_values bytea[], headers text[], times bigint[],
+    key_json text[], value_json text[], reasons text[], messages text[])
+RETURNS rowlock.sink_record[] LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+BEGIN
+    RETURN ARRAY(SELECT ROW(unnest(partitions), unnest(offsets), unnest(record_keys), unnest(record_values), unnest(headers), unnest(times),
+        unnest(key_json), unnest(value_json), unnest(reasons), unnest(messages), false)::rowlock.sink_record);
+END
+$$;
+
+-- The first step of each write. Returns null and changes nothing if the token differs, or if a record to retry has been discarded.
+-- The compacted partitions lack offsets in the range that was read. They keep a tombstone for tombstone_ms.
+CREATE OR REPLACE FUNCTION rowlock.sink_begin(
+    wanted_id bigint, expected_token bigint, next_token bigint, read_topic_id uuid,
+    partitions integer[], leader_epochs integer[], next_offsets bigint[], end_offsets bigint[],
+    retried bigint[], compacted_partitions integer[], tombstone_ms bigint[])
+RETURNS rowlock.sink LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' AS $$
+DECLARE
+    advanced rowlock.sink;
+BEGIN
+    PERFORM rowlock.sink_check_writer(wanted_id);
+    SELECT * INTO advanced FROM rowlock.sink WHERE id = wanted_id AND token = expected_token AND active FOR NO KEY UPDATE;
+    IF NOT FOUND OR cardinality(retried) > 0 AND cardinality(retried) > (
+        SELECT count(*) FROM (SELECT FROM rowlock.sink_parked WHERE id = ANY (retried) AND sink_id = wanted_id FOR UPDATE) AS p) THEN
+        RETURN NULL;
+    END IF;
+    FOR i IN 1 .. cardinality(compacted_partitions) LOOP
+        INSERT INTO rowlock.sink_parked (sink_id, partition, record_offset, reason, message)
+        SELECT sink_id, partition, next_offset, 'TOMBSTONES_EXPIRED',
+            'The table was behind for longer than delete.retention.ms, and compaction has removed records that it had not read. It may have '
+            'deleted keys: call rowlock.dematerialize, empty it, and call rowlock.materialize again'
+        FROM rowlock.sink_position
+        WHERE sink_id = wanted_id AND partition = compacted_partitions[i] AND next_offset > 0
+            AND 1000 * date_part('epoch', now() - current_at) > tombstone_ms[i]
+            AND NOT EXISTS (SELECT FROM rowlock.sink_parked WHERE sink_id = wanted_id AND reason = 'TOMBSTONES_EXPIRED');
+    END LOOP;
+    IF advanced.topic_id <> read_topic_id THEN
+        DELETE FROM rowlock.sink_position WHERE sink_id = wanted_id AND partition <> ALL (partitions);
+    END IF;
+    UPDATE rowlock.sink SET token = next_token, topic_id = read_topic_id WHERE id = wanted_id;
+    INSERT INTO rowlock.sink_position AS p SELECT wanted_id, * FROM unnest(partitions, leader_epochs, next_offsets, end_offsets)
+    ON CONFLICT (sink_id, partition) DO UPDATE
+    SET leader_epoch = excluded.leader_epoch, next_offset = excluded.next_offset, end_offset = excluded.end_offset,
+        current_at = CASE WHEN p.next_offset <= 0 OR excluded.next_offset >= excluded.end_offset THEN now() ELSE p.current_at END;
+    RETURN advanced;
+END
+$$;
+
+-- The last step of each write. A retried row is deleted, unless its record is parked again. It then keeps its id and its age.
+CREATE OR REPLACE FUNCTION rowlock.sink_park(wanted_id bigint, parked rowlock.sink_record[], retried bigint[]) RETURNS void
+LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
+DECLARE
+    earlier rowlock.sink_parked[];
+BEGIN
+    PERFORM rowlock.sink_check_writer(wanted_id);
+    IF cardinality(parked) + cardinality(retried) = 0 THEN
+        RETURN;
+    END IF;
+    WITH deleted AS (DELETE FROM rowlock.sink_parked AS p WHERE id = ANY (retried) AND sink_id = wanted_id RETURNING p)
+    SELECT array_agg(p) INTO earlier FROM deleted;
+    INSERT INTO rowlock.sink_parked (id, parked_at, sink_id, partition, record_offset, key, value, headers, record_millis, reason, message, retry_at)
+    SELECT coalesce(e.id, nextval('rowlock.outbox_id')), coalesce(e.parked_at, clock_timestamp()), wanted_id, r.p, r.o, r.k, r.v, r.h, r.t,
+        r.reason, r.message,
+        CASE WHEN r.is_transient THEN clock_timestamp() + least(greatest((now() - e.parked_at) / 4, interval '1 s'), interval '5 min') END
+    FROM unnest(parked) AS r LEFT JOIN unnest(earlier) AS e ON (e.partition, e.record_offset) = (r.p, r.o) AND r.t IS NOT NULL;
+END
+$$;
+
+-- Like sink_write_intake. A target partition is null to partition by key.
+CREATE OR REPLACE FUNCTION rowlock.sink_store_commands(
+    intake rowlock.sink, parked rowlock.sink_record[], retried bigint[],
+    commands rowlock.sink_record[], ids text[], due_millis bigint[], target_partitions integer[])
+RETURNS integer LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' SET enable_seqscan = off SET jit = off AS $$
+DECLARE
+    r record;
+    names text[];
+    contents bytea[];
+    bytes bigint;
+    duplicates rowlock.sink_record[] := '{}';
+BEGIN
+    IF intake.id IS NULL THEN
+        RETURN NULL;
+    END IF;
+    FOR r IN
+        SELECT (command).*, own_id, millis, target, intake.topic || coalesce('/' || own_id, '@' || gen_random_uuid()) AS id
+        FROM (SELECT unnest(commands) AS command, unnest(ids) AS own_id, unnest(due_millis) AS millis, unnest(target_partitions) AS target) AS u
+    LOOP
+        IF r.millis IS NULL THEN
+            DELETE FROM rowlock.scheduled WHERE id = r.id COLLATE "C" AND topic = intake.target_topic;
+            CONTINUE;
+        END IF;
+        names := NULL;
+        contents := NULL;
+        bytes := coalesce(octet_length(r.k), 0) + coalesce(octet_length(r.v), 0);
+        IF r.h IS NOT NULL THEN
+            SELECT * INTO names, contents FROM rowlock.outbox_headers(r.h::jsonb);
+            bytes := bytes + (SELECT sum(2 + octet_length(n) + coalesce(octet_length(c), 0)) FROM unnest(names, contents) AS h (n, c));
+        END IF;
+        INSERT INTO rowlock.scheduled (id, due, size, partition, role_name, topic, key, value, header_keys, header_values, owner_role)
+        VALUES (r.id, to_timestamp(r.millis / 1000) + r.millis % 1000 * interval '1 ms', bytes, r.target, intake.role_name, intake.target_topic,
+            r.k, r.v, names, contents, intake.owner_role)
+        ON CONFLICT ON CONSTRAINT scheduled_pkey DO NOTHING;
+        IF NOT FOUND THEN
+            duplicates := array_append(duplicates, ROW(r.p, r.o, r.k, r.v,
+                coalesce(r.h, '[]')::jsonb || jsonb_build_object('key', 'rowlock-due', 'value', r.millis::text)
+                    || jsonb_build_object('key', 'rowlock-schedule-id', 'value', r.own_id),
+                r.t, NULL, NULL, 'DUPLICATE_ID', format('A record with the id "%s" is already scheduled', r.id), false)::rowlock.sink_record);
+        END IF;
+    END LOOP;
+    PERFORM rowlock.sink_park(intake.id, parked || duplicates, retried);
+    RETURN cardinality(duplicates);
+END
+$$;

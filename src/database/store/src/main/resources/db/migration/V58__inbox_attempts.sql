@@ -1,0 +1,2 @@
+-- Applications' databases get the same tables from install-sql.
+${tables-3}

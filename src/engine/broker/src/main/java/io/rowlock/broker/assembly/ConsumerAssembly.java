@@ -1,0 +1,78 @@
+package io.rowlock.broker.assembly;
+
+import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.api.AuthorizationRule;
+import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.lag.ConsumerMonitor;
+import io.rowlock.broker.lag.ConsumerSurvey;
+import io.rowlock.broker.lag.DescribeConsumersHandler;
+import io.rowlock.broker.lag.OffsetInspector;
+import io.rowlock.broker.lag.ProgressReader;
+import io.rowlock.broker.lag.RetentionHolds;
+import io.rowlock.broker.metrics.MetricSink;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.protocol.ApiKey;
+import io.rowlock.protocol.message.DescribeConsumersRequest;
+import io.rowlock.protocol.message.DescribeConsumersResponse;
+import java.util.concurrent.Executor;
+
+/** The survey of all kinds of consumers, and the retention that waits for them. */
+public final class ConsumerAssembly implements FeatureAssembly {
+
+    private final BrokerContext node;
+    private final ConsumerSurvey survey;
+    private final ConsumerMonitor monitor;
+    private final RetentionHolds holds;
+
+    public ConsumerAssembly(BrokerContext node) {
+        this.node = node;
+        ConsumerStore store = node.stores().groups().consumers();
+        Executor readers = node.threads().readers();
+        OffsetInspector inspector = new OffsetInspector(node.partitions(), readers, node.clock());
+        node.peers().serve(ApiKey.INSPECT_OFFSETS, inspector);
+        this.survey = new ConsumerSurvey(
+                store,
+                new ProgressReader(store, node.clock(), node.scheduler()),
+                node.peers(),
+                node::image,
+                node.settings(),
+                node.clock(),
+                readers);
+        this.monitor = new ConsumerMonitor(node.id(), survey, node.access(), node.scheduler());
+        this.holds = new RetentionHolds(node.partitions(), inspector, survey, node.scheduler());
+    }
+
+    /** Makes later surveys read the consumers in a relay's database. */
+    public void addSource(String name, OutboxRelay relay) {
+        survey.reader().addSource(name, relay);
+    }
+
+    public void start() {
+        node.metadata().addListener((before, now, change) -> holds.onChanged(change.topics()));
+        monitor.start();
+    }
+
+    @Override
+    public void serve(ApiRegistry apis) {
+        apis.<DescribeConsumersRequest, DescribeConsumersResponse>serve(
+                ApiKey.DESCRIBE_CONSUMERS,
+                AuthorizationRule.inHandler(),
+                new DescribeConsumersHandler(survey, node.scheduler()));
+    }
+
+    @Override
+    public void read(MetricSink sink) {
+        monitor.read(sink);
+    }
+
+    @Override
+    public void report(AlertSink alerts) {
+        monitor.report(alerts);
+    }
+
+    @Override
+    public void stop() {
+        monitor.stop();
+        holds.stop();
+    }
+}

@@ -1,0 +1,236 @@
+package io.rowlock.broker.lag;
+
+import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.consumer.ConsumerKind;
+import io.rowlock.broker.consumer.ConsumerProgress;
+import io.rowlock.broker.consumer.ConsumerStatus;
+import io.rowlock.broker.consumer.ConsumerStatus.Activity;
+import io.rowlock.broker.consumer.ConsumerStatus.Lag;
+import io.rowlock.broker.consumer.ConsumerStatus.Mark;
+import io.rowlock.protocol.message.InspectOffsetsResponse.OffsetInspection;
+import io.rowlock.protocol.message.InspectOffsetsResponse.PartitionInspection;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Computes one consumer's status from its last one, its progress, and what the leaders have reported. It does no I/O. */
+final class Assessment {
+
+    /** Longer than the usual interval of Flink's checkpoints. */
+    private static final long RUNNING_MILLIS = Duration.ofMinutes(2).toMillis();
+
+    /** The end of the year 9999. PostgreSQL cannot show every timestamp that a producer can send. */
+    private static final long MILLIS_MAX = 253_402_300_799_999L;
+
+    /**
+     * What the leaders have reported about a topic. A partition is missing if its leader has not responded.
+     *
+     * <p>An application commits offset 100 and trims the topic there. A survey that read the offset before the log start would see
+     * a loss, and one that read the log end first could see an offset beyond the end.
+     *
+     * @param before from before the progress was read
+     * @param after from afterwards, with the offsets of {@link #offsetToInspect}
+     */
+    record Partitions(int count, Map<Integer, PartitionInspection> before, Map<Integer, Inspected> after) {}
+
+    /** @param offsets by the requested offset */
+    record Inspected(PartitionInspection partition, Map<Long, OffsetInspection> offsets) {
+        static Inspected of(PartitionInspection partition) {
+            return new Inspected(
+                    partition,
+                    partition.offsets().stream().collect(Collectors.toMap(OffsetInspection::offset, each -> each)));
+        }
+    }
+
+    /** Offsets that were deleted, and that the consumer has now passed. The end is exclusive. */
+    record Skipped(int partition, long first, long end) {}
+
+    record Result(ConsumerStatus status, List<Skipped> skipped) {}
+
+    /** @param elapsedMillis since the previous status. 0 for a survey that is not stored */
+    record Time(long nowMillis, long elapsedMillis) {}
+
+    private final ConsumerProgress progress;
+    private final @Nullable ConsumerStatus previous;
+    private final Map<Integer, Mark> previousMarks;
+    private final TopicSettings settings;
+    private final Time time;
+    private final Activity activity;
+    private final Map<Integer, Mark> marks = new TreeMap<>();
+    private final List<Skipped> skipped = new ArrayList<>();
+    private long unread;
+    private boolean complete = true;
+    private long oldestMillis = Long.MAX_VALUE;
+    private int sizePercent;
+    private int beyondEnd;
+
+    private Assessment(
+            ConsumerProgress progress, @Nullable ConsumerStatus previous, TopicSettings settings, Time time) {
+        this.progress = progress;
+        this.previous = previous;
+        this.previousMarks = previous == null ? Map.of() : previous.marks();
+        this.settings = settings;
+        this.time = time;
+        this.activity = activity();
+    }
+
+    /** A consumer without an offset in a partition has all its records ahead. */
+    static long offsetToInspect(ConsumerProgress progress, @Nullable ConsumerStatus previous, int partition) {
+        long offset = progress.offsets().getOrDefault(partition, 0L);
+        Mark mark = previous == null ? null : previous.marks().get(partition);
+        return mark != null && mark.offset() == offset && progress.offsets().containsKey(partition)
+                ? mark.nextRecord()
+                : offset;
+    }
+
+    static Result of(
+            ConsumerProgress progress,
+            @Nullable ConsumerStatus previous,
+            TopicSettings settings,
+            Partitions partitions,
+            String deadLetterTopic,
+            Time time) {
+        Assessment assessment = new Assessment(progress, previous, settings, time);
+        for (int index = 0; index < partitions.count(); index++) {
+            assessment.add(
+                    index, partitions.before().get(index), partitions.after().get(index));
+        }
+        boolean named = progress.isIn(settings.retentionConsumers());
+        return new Result(
+                new ConsumerStatus(
+                        progress.id(),
+                        progress.group(),
+                        named,
+                        deadLetterTopic,
+                        assessment.activity,
+                        assessment.lag(named),
+                        assessment.marks),
+                assessment.skipped);
+    }
+
+    private Activity activity() {
+        if (previous == null) {
+            return new Activity(progress.active(), 0, shown(progress.committedAtMillis()), 0);
+        }
+        Activity last = previous.activity();
+        long advance = previous.lag().inboxRecords() - progress.waiting().records();
+        boolean moved = false;
+        for (Map.Entry<Integer, Long> each : progress.offsets().entrySet()) {
+            Mark mark = previousMarks.get(each.getKey());
+            if (mark != null && mark.offset() != each.getValue()) {
+                moved = true;
+                advance += each.getValue() - mark.offset();
+            }
+        }
+        if (progress.id().kind() == ConsumerKind.INBOX) {
+            // The nodes move its offsets, but only its workers make progress.
+            moved = advance > 0;
+        }
+        boolean hasNoMembers =
+                !progress.active() && !last.active() && !progress.id().kind().isSink();
+        long runningUntil = moved ? time.nowMillis() + RUNNING_MILLIS : last.runningUntilMillis();
+        return new Activity(
+                progress.active(),
+                hasNoMembers ? runningUntil : 0,
+                moved ? time.nowMillis() : Math.max(last.progressMillis(), firstCommit()),
+                time.elapsedMillis() == 0
+                        ? last.recordsPerSecond()
+                        : Math.round(10_000.0 * Math.max(0, advance) / time.elapsedMillis()) / 10.0);
+    }
+
+    /** A commit that repeats an offset is no progress, but the first one in a partition is. */
+    private long firstCommit() {
+        return progress.offsets().size() > previousMarks.size() ? shown(progress.committedAtMillis()) : -1;
+    }
+
+    private void add(int index, @Nullable PartitionInspection before, @Nullable Inspected after) {
+        Long offset = progress.offsets().get(index);
+        Mark last = previousMarks.get(index);
+        if (offset != null && last != null && last.lost() && offset >= last.deletedEnd()) {
+            skipped.add(new Skipped(index, last.nextRecord(), last.deletedEnd()));
+        }
+        long from = offsetToInspect(progress, previous, index);
+        OffsetInspection next = after == null ? null : after.offsets().get(from);
+        if (after == null || next == null) {
+            complete = false;
+            if (offset != null) {
+                marks.put(
+                        index,
+                        last != null && last.offset() == offset ? last : new Mark(offset, offset, -1, -1, false));
+            }
+            return;
+        }
+        PartitionInspection partition = after.partition();
+        boolean waits = next.nextRecord() < partition.lastStableOffset();
+        unread += Math.max(0, partition.highWatermark() - next.nextRecord());
+        if (next.timestampMs() >= 0) {
+            oldestMillis = Math.min(oldestMillis, next.timestampMs());
+        }
+        sizePercent = Math.max(sizePercent, next.sizePercent());
+        if (offset != null) {
+            beyondEnd += offset > partition.logEndOffset() ? 1 : 0;
+            marks.put(index, mark(offset, last, from, before, partition, waits ? next.nextRecord() : -1));
+        }
+    }
+
+    /** @param waiting the offset of the record that waits, or -1 */
+    private Mark mark(
+            long offset,
+            @Nullable Mark last,
+            long from,
+            @Nullable PartitionInspection before,
+            PartitionInspection after,
+            long waiting) {
+        Mark same = last != null && last.offset() == offset ? last : null;
+        long waited = -1;
+        if (waiting >= 0) {
+            boolean running = activity.isRunning(time.nowMillis());
+            waited = same == null || same.waitedMillis() < 0
+                    ? 0
+                    : same.waitedMillis() + (running ? time.elapsedMillis() : 0);
+        }
+        if (after.logStartOffset() <= from) {
+            // An unclean election can lower the end, so a mark never lies beyond it.
+            long clear = waiting >= 0 ? waiting : Math.max(offset, after.lastStableOffset());
+            return new Mark(offset, clear, waited, -1, false);
+        }
+        // Before the first survey, a single deleted offset was most likely the marker of the last transaction.
+        if (same == null && after.logStartOffset() == offset + 1) {
+            return new Mark(offset, offset + 1, waited, -1, false);
+        }
+        if (before == null || before.logStartOffset() <= from) {
+            return same != null ? same : new Mark(offset, offset, waited, -1, false);
+        }
+        boolean wasBehind = last != null && (last.deletedEnd() >= 0 || (same != null && same.waitedMillis() >= 0));
+        return new Mark(offset, from, waited, before.logStartOffset(), wasBehind);
+    }
+
+    private Lag lag(boolean named) {
+        long expiresAt = -1;
+        int percent = sizePercent;
+        if (oldestMillis != Long.MAX_VALUE && settings.cleanupDelete() && settings.retentionMs() >= 0) {
+            double limit = (double) settings.retentionMs()
+                    + (named ? settings.retentionConsumers().maxMillis() : 0);
+            expiresAt = shown((long) (oldestMillis + limit));
+            percent = Math.max(
+                    percent, (int) Math.min(100, 100.0 * (time.nowMillis() - oldestMillis) / Math.max(1, limit)));
+        }
+        ConsumerProgress.Waiting inbox = progress.waiting();
+        long since = inbox.oldestMillis() >= 0 ? Math.min(oldestMillis, inbox.oldestMillis()) : oldestMillis;
+        return new Lag(
+                complete ? Math.max(0, unread - progress.completed()) + inbox.records() : -1,
+                inbox.records(),
+                since == Long.MAX_VALUE ? -1 : shown(since),
+                expiresAt,
+                percent,
+                beyondEnd);
+    }
+
+    private static long shown(long millis) {
+        return Math.max(-1, Math.min(millis, MILLIS_MAX));
+    }
+}

@@ -1,0 +1,183 @@
+package io.rowlock.broker.lag;
+
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.consumer.ConsumerId;
+import io.rowlock.broker.consumer.ConsumerKind;
+import io.rowlock.broker.consumer.ConsumerProgress;
+import io.rowlock.broker.consumer.ConsumerStore;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.OutageLogger;
+import io.rowlock.ports.async.Stages;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Reads the committed progress of topics' consumers from all databases. Thread-safe and non-blocking. */
+public final class ProgressReader {
+
+    private static final System.Logger LOG = System.getLogger(ProgressReader.class.getName());
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /** One read covers topics with about so many partitions, so that no statement delays offset commits for long. */
+    private static final int PARTITIONS_MAX = 1_000;
+
+    /**
+     * The consumers of some topics.
+     *
+     * @param unreadDatabases why each has not responded. Its consumers are missing
+     * @param storeNanos how long the groups have taken
+     */
+    record Reading(List<ConsumerProgress> consumers, Map<String, String> unreadDatabases, long storeNanos) {
+
+        List<ConsumerProgress> of(TopicInfo topic) {
+            return consumers.stream()
+                    .filter(each -> each.id().topicId().equals(topic.id()))
+                    .toList();
+        }
+    }
+
+    private record GroupKey(UUID topicId, String group) {
+        static GroupKey of(ConsumerProgress consumer) {
+            return new GroupKey(consumer.id().topicId(), consumer.group());
+        }
+    }
+
+    /** Limits the calls that wait for a database which does not respond. */
+    private static final class Source {
+        static final int CALLS_MAX = 8;
+
+        final OutboxRelay relay;
+        final AtomicInteger calls = new AtomicInteger();
+
+        Source(OutboxRelay relay) {
+            this.relay = relay;
+        }
+
+        CompletionStage<List<ConsumerProgress>> progress(List<TopicInfo> topics) {
+            CompletionStage<List<ConsumerProgress>> result = calls.incrementAndGet() > CALLS_MAX
+                    ? CompletableFuture.failedFuture(new TimeoutException("earlier queries are still waiting"))
+                    : Stages.call(() -> relay.progress(topics));
+            return result.whenComplete((found, failure) -> calls.decrementAndGet());
+        }
+    }
+
+    private final ConsumerStore store;
+    private final Clock clock;
+    private final Scheduler scheduler;
+    private final Map<String, Source> sources = new ConcurrentSkipListMap<>();
+
+    public ProgressReader(ConsumerStore store, Clock clock, Scheduler scheduler) {
+        this.store = store;
+        this.clock = clock;
+        this.scheduler = scheduler;
+    }
+
+    public void addSource(String name, OutboxRelay relay) {
+        sources.put(name, new Source(relay));
+    }
+
+    /** Whether the outbox of this database is failing, and has a problem of its own. */
+    boolean isReportedAsFailing(String database) {
+        Source source = sources.get(database);
+        return source != null && source.relay.isFailing();
+    }
+
+    /** Divides topics into the lists that {@link #read} accepts. */
+    static List<List<TopicInfo>> inParts(Collection<TopicInfo> topics) {
+        List<List<TopicInfo>> parts = new ArrayList<>();
+        int partitions = PARTITIONS_MAX;
+        for (TopicInfo topic :
+                topics.stream().sorted(Comparator.comparing(TopicInfo::name)).toList()) {
+            if (partitions + topic.partitions().size() > PARTITIONS_MAX) {
+                parts.add(new ArrayList<>());
+                partitions = 0;
+            }
+            parts.get(parts.size() - 1).add(topic);
+            partitions += topic.partitions().size();
+        }
+        return parts;
+    }
+
+    static Set<UUID> idsOf(List<TopicInfo> topics) {
+        return topics.stream().map(TopicInfo::id).collect(Collectors.toSet());
+    }
+
+    /** Fails if the groups cannot be read. */
+    CompletionStage<Reading> read(List<TopicInfo> topics) {
+        Map<String, String> unread = new ConcurrentSkipListMap<>();
+        long began = clock.monotonicNanos();
+        return store.progress(idsOf(topics)).thenCompose(groups -> {
+            long storeNanos = clock.monotonicNanos() - began;
+            return Stages.forEach(sources.entrySet(), each -> read(each.getKey(), each.getValue(), topics, unread))
+                    .thenApply(found -> new Reading(
+                            merge(groups, found.stream().flatMap(List::stream).toList()),
+                            new TreeMap<>(unread),
+                            storeNanos));
+        });
+    }
+
+    static IOException failureOf(Map<String, String> unreadDatabases) {
+        Map.Entry<String, String> first = unreadDatabases.entrySet().iterator().next();
+        return new IOException("in database " + first.getKey() + ", " + first.getValue());
+    }
+
+    private CompletionStage<List<ConsumerProgress>> read(
+            String name, Source source, List<TopicInfo> topics, Map<String, String> unread) {
+        Function<String, List<ConsumerProgress>> failed = reason -> {
+            LOG.log(System.Logger.Level.DEBUG, "Cannot read the consumers in database {0}: {1}", name, reason);
+            unread.put(name, reason);
+            return List.of();
+        };
+        return Stages.limit(
+                        source.progress(topics), scheduler, TIMEOUT, () -> failed.apply("it has not responded in time"))
+                .exceptionally(failure -> failed.apply(OutageLogger.reason(failure)));
+    }
+
+    /**
+     * A consumer with positions in an attached database also has a group, for its members and its start. The two are one consumer.
+     * A group that an inbox has taken over keeps outdated offsets, which count only while it has members.
+     */
+    static List<ConsumerProgress> merge(List<ConsumerProgress> groups, List<ConsumerProgress> ofSources) {
+        Map<GroupKey, ConsumerProgress> plainGroups = groups.stream()
+                .filter(each -> each.id().kind() == ConsumerKind.GROUP)
+                .collect(Collectors.toMap(GroupKey::of, each -> each));
+        Set<GroupKey> replaced = new HashSet<>();
+        Map<ConsumerId, ConsumerProgress> all = new LinkedHashMap<>();
+        for (ConsumerProgress each : ofSources) {
+            ConsumerProgress group = plainGroups.get(GroupKey.of(each));
+            boolean isPosition = each.id().kind() == ConsumerKind.POSITION;
+            if (group != null && (isPosition || (each.id().kind() == ConsumerKind.INBOX && !group.active()))) {
+                replaced.add(GroupKey.of(each));
+            }
+            all.put(each.id(), group != null && isPosition ? withGroup(each, group) : each);
+        }
+        groups.stream()
+                .filter(each -> each.id().kind() != ConsumerKind.GROUP || !replaced.contains(GroupKey.of(each)))
+                .forEach(each -> all.put(each.id(), each));
+        return List.copyOf(all.values());
+    }
+
+    private static ConsumerProgress withGroup(ConsumerProgress positions, ConsumerProgress group) {
+        Map<Integer, Long> offsets = new TreeMap<>(group.offsets());
+        offsets.putAll(positions.offsets());
+        return ConsumerProgress.of(positions.id(), offsets, group.active(), positions.committedAtMillis(), 0);
+    }
+}

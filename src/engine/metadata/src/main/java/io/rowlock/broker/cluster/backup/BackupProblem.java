@@ -1,0 +1,82 @@
+package io.rowlock.broker.cluster.backup;
+
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One reason why the backup is behind or incomplete. {@link BackupState#problem} has the texts of all as one string, which {@code v_backup} shows.
+ *
+ * @param topic the topic that the text names, or empty
+ */
+public record BackupProblem(String topic, String text) {
+
+    private static final List<String> KEY = List.of("latest");
+    private static final int TEXT_LENGTH_MAX = 1_000;
+
+    /** {@code [latest] -> [topic, text, topic, text, ...]}. */
+    private static final EntryKind<List<BackupProblem>> STORED =
+            new EntryKind<>("backup-problem", rows -> decode(rows.getOrDefault(KEY, List.of())));
+
+    public BackupProblem {
+        text = storable(text);
+    }
+
+    public static BackupProblem ofCluster(String text) {
+        return new BackupProblem("", text);
+    }
+
+    /** The value for {@link BackupState#problem}. */
+    public static String join(List<BackupProblem> problems) {
+        return storable(problems.stream().map(BackupProblem::text).collect(Collectors.joining("; ")));
+    }
+
+    /** The parts of the backup's current problem. Empty also if it was stored before {@link Feature#BACKUP_PROBLEMS} was on. */
+    public static List<BackupProblem> in(MetadataImage image) {
+        List<BackupProblem> stored = image.entries().get(STORED);
+        return join(stored).equals(BackupState.in(image).problem()) ? stored : List.of();
+    }
+
+    /** The current problem as one text, without the parts about other topics. Empty if there is none. */
+    public static String describe(MetadataImage image, Predicate<String> mayDescribe) {
+        String whole = BackupState.in(image).problem();
+        if (whole.isEmpty() || image.topics().stream().allMatch(topic -> mayDescribe.test(topic.name()))) {
+            return whole;
+        }
+        String shown = join(in(image).stream()
+                .filter(each -> each.topic.isEmpty() || mayDescribe.test(each.topic))
+                .toList());
+        return shown.isEmpty() ? "the backup has a problem that may concern another topic: see rowlock doctor" : shown;
+    }
+
+    /** Stores the state with these problems, in place of its own. */
+    public static void store(EntryEditor entries, BackupState state, String location, List<BackupProblem> problems) {
+        state.withProblem(location, join(problems)).storeIn(entries);
+        if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.BACKUP_PROBLEMS)
+                && !problems.equals(entries.get(STORED))) {
+            List<String> row = problems.stream()
+                    .flatMap(each -> Stream.of(each.topic, each.text))
+                    .toList();
+            entries.update(STORED, Map.of(KEY, row), Set.of());
+        }
+    }
+
+    private static List<BackupProblem> decode(List<String> row) {
+        return IntStream.range(0, row.size() / 2)
+                .mapToObj(i -> new BackupProblem(row.get(2 * i), row.get(2 * i + 1)))
+                .toList();
+    }
+
+    private static String storable(String text) {
+        return text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)).replace('\0', ' ');
+    }
+}

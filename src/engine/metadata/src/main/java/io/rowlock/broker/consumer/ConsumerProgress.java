@@ -1,0 +1,53 @@
+package io.rowlock.broker.consumer;
+
+import io.rowlock.broker.config.RetentionConsumers;
+import java.util.Map;
+
+/**
+ * What a database has committed about a consumer.
+ *
+ * @param group the group whose ACLs apply, and by which {@code retention.consumers} can also name it. It differs from the name
+ *     only for an inbox that has taken over from a group
+ * @param offsets the next offset in each partition that has one
+ * @param active whether a group has members that subscribe to the topic, or a sink is open
+ * @param committedAtMillis the time of the last commit, or -1
+ * @param completed the records after a queue's offsets that need no further work
+ * @param deadLetterTopic of an inbox, or empty
+ */
+public record ConsumerProgress(
+        ConsumerId id,
+        String group,
+        Map<Integer, Long> offsets,
+        boolean active,
+        long committedAtMillis,
+        long completed,
+        Waiting waiting,
+        String deadLetterTopic) {
+
+    /** Limits the heap that one read of a database needs. A read with more offsets fails. */
+    public static final int OFFSETS_MAX = 300_000;
+
+    /**
+     * The records that an inbox has read from its topic, and that no worker has processed.
+     *
+     * @param oldestMillis their lowest timestamp, or -1
+     */
+    public record Waiting(long records, long oldestMillis) {
+        public static final Waiting NONE = new Waiting(0, -1);
+    }
+
+    /** The progress of a consumer that is no sink. */
+    public static ConsumerProgress of(
+            ConsumerId id, Map<Integer, Long> offsets, boolean active, long committedAtMillis, long completed) {
+        return new ConsumerProgress(id, id.name(), offsets, active, committedAtMillis, completed, Waiting.NONE, "");
+    }
+
+    /** @param name one of the names or prefixes in {@code retention.consumers} */
+    public boolean isNamed(String name) {
+        return RetentionConsumers.matches(name, id.name()) || RetentionConsumers.matches(name, group);
+    }
+
+    public boolean isIn(RetentionConsumers consumers) {
+        return consumers.names().stream().anyMatch(this::isNamed);
+    }
+}

@@ -1,0 +1,172 @@
+package io.rowlock.broker.outbox.deletion;
+
+import io.rowlock.broker.cluster.MetadataAccess;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
+import io.rowlock.broker.cluster.image.MetadataImage;
+import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.loss.Loss;
+import io.rowlock.broker.cluster.store.DeleteTopicResult;
+import io.rowlock.broker.cluster.undo.DeletedName;
+import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.cluster.undo.TopicStart;
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.outbox.OutboxRelay;
+import io.rowlock.broker.outbox.source.OutboxSource;
+import io.rowlock.broker.outbox.source.TopicConsumers;
+import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.ports.Clock;
+import io.rowlock.ports.Scheduler;
+import io.rowlock.ports.async.OutageLogger;
+import io.rowlock.ports.async.Stages;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Deletes topics, and stores a {@link DeletedName} for each that has SQL consumers. Thread-safe and non-blocking.
+ *
+ * <p>A consumer has position 10 in its own database, and the topic is re-created. If the new topic began at offset 0, {@code rowlock.consume} would
+ * take its first ten records for processed.
+ *
+ * <p>The next topic also keeps the ends of the partitions that it lacks, or a partition that is added again would begin
+ * at offset 0. The first active node finishes a deletion that stays marked, because a crash would otherwise leave a
+ * topic that rejects all writes.
+ *
+ * @param relays this node's relays, by the name of their source
+ */
+public record ConsumedTopicDeletions(
+        MetadataAccess metadata,
+        Supplier<BrokerSettings> settings,
+        Map<String, OutboxRelay> relays,
+        PeerRequests peers,
+        Clock clock,
+        Scheduler scheduler) {
+
+    private static final System.Logger LOG = System.getLogger(ConsumedTopicDeletions.class.getName());
+    private static final Duration SEARCH_LIMIT = Duration.ofSeconds(5);
+
+    /** Like {@link MetadataStore#deleteTopics}. After a failure, the cluster may still delete them. */
+    public CompletionStage<List<DeleteTopicResult>> delete(List<UUID> ids) {
+        if (!FeatureLevels.finalizedIn(metadata.cache().image()).isEnabled(Feature.CONTINUED_TOPICS)) {
+            return metadata.store().deleteTopics(ids);
+        }
+        List<TopicInfo> topics = find(ids);
+        return Stages.forEach(relays.entrySet(), relay -> search(relay.getKey(), relay.getValue(), topics))
+                .thenCompose(found -> {
+                    List<UUID> continued = topics.stream()
+                            .filter(topic -> settings.get().continuesRecreatedTopics()
+                                    && found.stream()
+                                            .anyMatch(each ->
+                                                    each.highestPositions().containsKey(topic.name())))
+                            .map(TopicInfo::id)
+                            .toList();
+                    return stopWrites(continued).thenCompose(stopped -> {
+                        FinalOffsets ends = new FinalOffsets(
+                                peers,
+                                scheduler,
+                                find(continued).stream()
+                                        .filter(topic -> PendingDeletion.isIn(topic.configs()))
+                                        .toList());
+                        return ends.collect().thenCompose(done -> finish(ids, Set.copyOf(continued), found, ends));
+                    });
+                });
+    }
+
+    /** Assumes consumers in a database that does not respond. Those in the cluster's own matter only for a restore. */
+    private CompletionStage<TopicConsumers> search(String source, OutboxRelay relay, List<TopicInfo> topics) {
+        boolean isAttached = !source.equals(OutboxSource.CLUSTER);
+        Set<String> names = topics.stream()
+                .filter(topic -> isAttached || PendingDeletion.isRestorable(topic.configs()))
+                .map(TopicInfo::name)
+                .collect(Collectors.toSet());
+        if (names.isEmpty()) {
+            return CompletableFuture.completedFuture(new TopicConsumers(Set.of(), Map.of()));
+        }
+        Function<String, TopicConsumers> assumed = reason -> {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "A deletion assumes that database {0} has consumers of its topics: {1}",
+                    source,
+                    reason);
+            return new TopicConsumers(
+                    names,
+                    isAttached ? names.stream().collect(Collectors.toMap(name -> name, name -> Map.of())) : Map.of());
+        };
+        return Stages.limit(
+                        relay.consumersOf(names),
+                        scheduler,
+                        SEARCH_LIMIT,
+                        () -> assumed.apply("it has not responded in time"))
+                .exceptionally(failure -> assumed.apply(OutageLogger.reason(failure)));
+    }
+
+    private CompletionStage<Void> stopWrites(List<UUID> ids) {
+        return ids.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : metadata.store()
+                        .beginDeletion(ids, new PendingDeletion(clock.wallMillis(), 0))
+                        .thenCompose(marked -> metadata.catchUp());
+    }
+
+    private CompletionStage<List<DeleteTopicResult>> finish(
+            List<UUID> ids, Set<UUID> continued, List<TopicConsumers> found, FinalOffsets ends) {
+        List<DeletedName> names = new ArrayList<>();
+        List<Loss> losses = new ArrayList<>();
+        for (TopicInfo topic : find(ids)) {
+            PendingDeletion mark = PendingDeletion.of(topic.configs());
+            if (mark != null && found.stream().anyMatch(each -> each.topics().contains(topic.name()))) {
+                // In this order, so that a late response cannot confirm an end that the start lacks.
+                List<Integer> unconfirmed = ends.unconfirmed(topic);
+                TopicStart next = continued.contains(topic.id())
+                        ? ends.next(topic, highestPositions(topic, found))
+                        : TopicStart.ZERO;
+                names.add(new DeletedName(
+                        topic.name(), topic.id(), mark.sinceMillis(), mark.restorableUntilMillis(), next));
+                if (!unconfirmed.isEmpty()) {
+                    losses.add(unknownEnds(topic, unconfirmed, next));
+                }
+            }
+        }
+        CompletionStage<Void> reported = losses.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : metadata.updateEntries(entries -> Loss.report(entries, losses));
+        return reported.thenCompose(done -> metadata.store().deleteTopics(ids, names));
+    }
+
+    private static Map<Integer, Long> highestPositions(TopicInfo topic, List<TopicConsumers> found) {
+        return found.stream()
+                .flatMap(each -> each.highestPositions().getOrDefault(topic.name(), Map.of()).entrySet().stream())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
+    }
+
+    private static Loss unknownEnds(TopicInfo topic, List<Integer> partitions, TopicStart next) {
+        return new Loss(
+                "the deletion of a topic",
+                topic.name(),
+                partitions,
+                "Topic " + topic.name()
+                        + " was deleted while partitions had no working leader. If it is re-created, they continue at their highest known offsets. Reset any higher position in an attached database, which would skip records: "
+                        + partitions.stream()
+                                .map(index -> "offset " + next.offset(index) + " in partition " + index)
+                                .collect(Collectors.joining(", "))
+                        + ".");
+    }
+
+    private List<TopicInfo> find(List<UUID> ids) {
+        MetadataImage image = metadata.cache().image();
+        return ids.stream()
+                .distinct()
+                .flatMap(id -> Stream.ofNullable(image.topic(id)))
+                .toList();
+    }
+}

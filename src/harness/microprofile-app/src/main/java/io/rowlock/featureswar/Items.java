@@ -1,0 +1,42 @@
+package io.rowlock.featureswar;
+
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.json.bind.annotation.JsonbProperty;
+import jakarta.json.bind.annotation.JsonbTransient;
+import java.util.Date;
+import java.util.Optional;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
+
+/** Copies items through two channels, which may have different JSON libraries. */
+@ApplicationScoped
+public class Items {
+
+    /** A payload as an application writes it for JAX-RS. */
+    @SuppressWarnings("NullAway.Init")
+    public static class Item {
+        @JsonbProperty("unit_count")
+        public int units;
+
+        @JsonbTransient
+        public String secret = "hidden";
+
+        public Date time;
+
+        public Optional<String> getNote() {
+            return Optional.of("fragile");
+        }
+    }
+
+    @Incoming("items")
+    @Outgoing("item-copies")
+    public Item copy(Item item) {
+        return item;
+    }
+
+    @Incoming("jsonb-items")
+    @Outgoing("jsonb-copies")
+    public Item copyWithJsonb(Item item) {
+        return item;
+    }
+}

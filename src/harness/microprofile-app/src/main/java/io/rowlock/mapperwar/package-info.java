@@ -1,0 +1,5 @@
+/** An application with its own settings for Jackson. */
+@NullMarked
+package io.rowlock.mapperwar;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,367 @@
+package io.rowlock.broker.simulation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DescribeConsumersRequest;
+import io.rowlock.protocol.message.DescribeConsumersResponse;
+import io.rowlock.protocol.message.DescribeConsumersResponse.DescribedConsumer;
+import io.rowlock.protocol.message.EndTxnRequest;
+import io.rowlock.protocol.message.EndTxnResponse;
+import io.rowlock.protocol.message.InitProducerIdRequest;
+import io.rowlock.protocol.message.InitProducerIdResponse;
+import io.rowlock.protocol.message.JoinGroupRequest;
+import io.rowlock.protocol.message.JoinGroupResponse;
+import io.rowlock.protocol.message.OffsetCommitResponse;
+import io.rowlock.protocol.message.SyncGroupRequest;
+import io.rowlock.protocol.message.SyncGroupResponse;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.testkit.QuietLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The lag and the problems of consumers, and retention that waits for them, on one simulated node. */
+class ConsumerScenariosTest {
+
+    private static final String TOPIC = "orders";
+
+    private final QuietLog quiet = new QuietLog("io.rowlock");
+    private final SimSite site = new SimSite(
+            1,
+            Map.of(
+                    "log.retention.check.interval.ms", "2000",
+                    "consumer.stall.timeout.ms", "40000",
+                    "offsets.retention.minutes", "1",
+                    "offsets.retention.check.interval.ms", "10000",
+                    "group.initial.rebalance.delay.ms", "0"),
+            null);
+
+    @AfterEach
+    void logAgain() {
+        quiet.close();
+    }
+
+    private void start(Map<String, String> configs) {
+        site.create(TOPIC, configs);
+        site.restart();
+    }
+
+    private void commit(String group, long offset) {
+        site.call(
+                9,
+                SimSite.commitRequest(group, TOPIC, offset),
+                OffsetCommitResponse.class,
+                response -> response.topics().get(0).partitions().get(0).errorCode() == 0);
+    }
+
+    /** Gives a group a member that stays for half an hour. */
+    private void join(String group) {
+        join(group, 1_800_000);
+    }
+
+    /** The member sends no heartbeat. */
+    private void join(String group, int sessionMillis) {
+        ByteBuf subscription = Unpooled.buffer().writeShort(0).writeInt(1).writeShort(TOPIC.length());
+        subscription.writeBytes(TOPIC.getBytes(UTF_8)).writeInt(-1);
+        JoinGroupResponse joined = site.call(
+                3,
+                new JoinGroupRequest()
+                        .setGroupId(group)
+                        .setSessionTimeoutMs(sessionMillis)
+                        .setRebalanceTimeoutMs(10_000)
+                        .setProtocolType("consumer")
+                        .setProtocols(List.of(new JoinGroupRequest.JoinGroupRequestProtocol()
+                                .setName("range")
+                                .setMetadata(ByteBufUtil.getBytes(subscription)))),
+                JoinGroupResponse.class,
+                response -> response.errorCode() == 0);
+        site.call(
+                3,
+                new SyncGroupRequest()
+                        .setGroupId(group)
+                        .setGenerationId(joined.generationId())
+                        .setMemberId(joined.memberId()),
+                SyncGroupResponse.class,
+                response -> response.errorCode() == 0);
+    }
+
+    private void writeInTransaction(String key, boolean commit) {
+        InitProducerIdResponse producer = site.call(
+                5,
+                new InitProducerIdRequest().setTransactionalId(key).setTransactionTimeoutMs(60_000),
+                InitProducerIdResponse.class,
+                response -> response.errorCode() == 0);
+        site.produce(
+                TOPIC,
+                key,
+                record(key, key)
+                        .producer(producer.producerId(), producer.producerEpoch(), 0)
+                        .transactional());
+        site.call(
+                5,
+                new EndTxnRequest()
+                        .setTransactionalId(key)
+                        .setProducerId(producer.producerId())
+                        .setProducerEpoch(producer.producerEpoch())
+                        .setCommitted(commit),
+                EndTxnResponse.class,
+                response -> response.errorCode() == 0);
+        site.advance(1);
+    }
+
+    private RecordBatchBuilder record(String key, String value) {
+        return new RecordBatchBuilder(CompressionType.NONE)
+                .add(site.clock().wallMillis(), key.getBytes(UTF_8), value == null ? null : value.getBytes(UTF_8));
+    }
+
+    private List<DescribedConsumer> consumers() {
+        return site.call(
+                        0,
+                        new DescribeConsumersRequest().setTopic(TOPIC),
+                        DescribeConsumersResponse.class,
+                        response -> response.errorCode() == 0)
+                .consumers();
+    }
+
+    private List<String> problems() {
+        return site.problems().stream()
+                .map(each -> each.kind() + ": " + each.message())
+                .toList();
+    }
+
+    @Test
+    void lagIsInRecordsAndInSeconds() {
+        start(Map.of());
+        site.write(TOPIC, "a");
+        site.advance(20);
+        site.write(TOPIC, "b", "c");
+        commit("billing", 1);
+        site.advance(9);
+
+        assertThat(consumers()).singleElement().satisfies(billing -> {
+            assertThat(billing.lag()).isEqualTo(2);
+            assertThat(billing.lagMs()).isBetween(10_000L, 11_000L);
+            assertThat(billing.expiresAtMs() - site.clock().wallMillis() + billing.lagMs())
+                    .isCloseTo(Duration.ofDays(7).toMillis(), within(100L));
+        });
+    }
+
+    @Test
+    void aRunningConsumerThatMakesNoProgressIsNamed() {
+        start(Map.of());
+        site.write(TOPIC, "a", "b");
+        commit("billing", 1);
+        site.advance(45);
+        join("billing");
+        site.advance(25);
+        assertThat(problems()).as("the time before its start does not count").isEmpty();
+
+        site.advance(35);
+
+        assertThat(problems())
+                .singleElement(STRING)
+                .startsWith(
+                        "consumer-stalled: A consumer of topic orders is running, but has not passed offset 1 of partition 0")
+                .endsWith("It is the group billing.");
+    }
+
+    @Test
+    void aFrozenMemberStaysListedAfterItsSessionUnlikeOneThatHasStopped() {
+        start(Map.of("retention.consumers", "frozen,stopped,assigned"));
+        site.write(TOPIC, "a", "b", "c");
+        List.of("frozen", "stopped", "assigned").forEach(group -> commit(group, 1));
+        site.advance(10);
+        commit("assigned", 2);
+        join("frozen", 45_000);
+        join("stopped", 10_000);
+
+        site.advance(180);
+
+        assertThat(problems())
+                .singleElement(STRING)
+                .startsWith("consumer-stalled: A consumer of topic orders stopped making progress 3 minutes ago")
+                .endsWith("It is the group frozen.");
+        commit("frozen", 2);
+        site.advance(20);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aFrozenMemberIsListedAlthoughRetentionDoesNotWaitForIt() {
+        start(Map.of());
+        site.write(TOPIC, "a", "b");
+        commit("billing", 1);
+        join("billing", 45_000);
+
+        site.advance(80);
+
+        assertThat(problems()).singleElement(STRING).contains("its group lost its members");
+    }
+
+    @Test
+    void markersAndAbortedRecordsAreNoLagAndNoLoss() {
+        start(Map.of("retention.ms", "60000", "retention.consumers", "billing"));
+        writeInTransaction("committed", true);
+        writeInTransaction("aborted", false);
+        commit("billing", 1);
+        join("billing");
+        site.advance(50);
+        assertThat(consumers())
+                .extracting(DescribedConsumer::lag, DescribedConsumer::lagMs)
+                .containsExactly(tuple(0L, 0L));
+
+        site.advance(30);
+        site.restart();
+        site.advance(40);
+
+        assertThat(site.start(TOPIC)).isEqualTo(4);
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aRunningConsumerIsWarnedAndThenOvertaken() {
+        start(Map.of("retention.ms", "200000"));
+        site.write(TOPIC, "a", "b", "c");
+        commit("billing", 1);
+        join("billing");
+        site.advance(196);
+        assertThat(problems())
+                .singleElement(STRING)
+                .startsWith("consumer-near-retention")
+                .contains("expires in");
+
+        site.advance(30);
+
+        assertThat(problems())
+                .containsExactly(
+                        "consumer-overtaken: A consumer of topic orders has lost 2 records to retention or a trim. It is the group billing.");
+    }
+
+    @Test
+    void theLossOfAStoppedGroupIsListedWhenItReturns() {
+        start(Map.of());
+        site.write(TOPIC, "a", "b", "c");
+        commit("billing", 1);
+        site.advance(10);
+        site.trim(TOPIC, 3);
+        site.advance(20);
+        assertThat(problems()).isEmpty();
+
+        site.restart();
+        commit("billing", 3);
+        site.advance(20);
+
+        assertThat(problems())
+                .singleElement(STRING)
+                .startsWith("data-loss: A consumer has skipped 2 records of topic orders")
+                .endsWith("offsets 1 to 2 of partition 0. Its group: billing.");
+    }
+
+    /** Kafka Streams does that with its repartition topics. */
+    @Test
+    void aConsumerThatTrimsWhatItHasCommittedLosesNothing() {
+        start(Map.of());
+        for (int end = 2; end <= 40; end += 2) {
+            site.write(TOPIC, "a", "b");
+            site.advance(end % 25);
+            commit("streams", end);
+            site.trim(TOPIC, end);
+        }
+        site.advance(20);
+
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void anOffsetBeyondTheEndAndAnUnknownNameAreProblems() {
+        start(Map.of("retention.consumers", "biling,report-*"));
+        commit("billing", 7);
+        site.advance(20);
+
+        assertThat(problems())
+                .satisfiesExactly(
+                        beyond -> assertThat(beyond).startsWith("consumer-beyond-end"),
+                        name -> assertThat(name).endsWith("so it holds all records. The name is biling."),
+                        prefix -> assertThat(prefix).endsWith("so it holds nothing. The name is report-*."));
+    }
+
+    @Test
+    void retentionWaitsUpToItsMaximumAndKeepsTheOffsets() {
+        start(Map.of("retention.ms", "10000", "retention.consumers", "bill*", "retention.consumers.max.ms", "120000"));
+        commit("billing", 0);
+        commit("console", 0);
+        site.write(TOPIC, "a");
+        site.advance(110);
+        assertThat(site.start(TOPIC)).isZero();
+        assertThat(consumers()).extracting(DescribedConsumer::name).containsExactly("billing");
+
+        site.advance(45);
+
+        assertThat(site.start(TOPIC)).isOne();
+        assertThat(problems()).singleElement(STRING).startsWith("consumer-overtaken");
+    }
+
+    @Test
+    void theLimitOnTheSizeDoesNotWait() {
+        start(Map.of("retention.bytes", "1", "segment.ms", "500", "retention.consumers", "billing"));
+        commit("billing", 0);
+        site.write(TOPIC, "a");
+        site.write(TOPIC, "b");
+        site.advance(10);
+
+        assertThat(site.start(TOPIC)).isOne();
+    }
+
+    @Test
+    void aTombstoneWaitsForANamedConsumer() {
+        start(Map.of(
+                "cleanup.policy", "compact",
+                "segment.ms", "500",
+                "min.cleanable.dirty.ratio", "0",
+                "delete.retention.ms", "1000",
+                "retention.consumers", "billing"));
+        site.write(TOPIC, "gone");
+        commit("billing", 1);
+        site.produce(TOPIC, null, record("gone", null));
+        writeForAWhile();
+        assertThat(site.read(TOPIC, 0, 0)).containsKey(1L).doesNotContainKey(0L);
+
+        commit("billing", 2);
+        writeForAWhile();
+
+        assertThat(site.read(TOPIC, 0, 0)).doesNotContainKey(1L);
+    }
+
+    private void writeForAWhile() {
+        for (int second = 0; second < 15; second++) {
+            site.write(TOPIC, "other");
+        }
+    }
+
+    @Test
+    void aProtectedTopicKeepsItsConsumersAndBadNamesAreRejected() {
+        start(Map.of("retention.consumers", "billing", "deletion.protection", "true"));
+
+        assertThat(site.alter(TOPIC, "retention.consumers", "shipping")).isEqualTo(ErrorCode.POLICY_VIOLATION);
+        assertThat(site.alter(TOPIC, "retention.consumers.max.ms", "1")).isEqualTo(ErrorCode.POLICY_VIOLATION);
+        String tooMany =
+                IntStream.rangeClosed(0, 100).mapToObj(each -> "g" + each).collect(Collectors.joining(","));
+        assertThat(List.of("b*g", "billing," + "x".repeat(256), tooMany))
+                .allSatisfy(names -> assertThat(site.alter(TOPIC, "retention.consumers", names))
+                        .isEqualTo(ErrorCode.INVALID_CONFIG));
+        assertThat(site.alter(TOPIC, "retention.consumers", "bill*, shipping")).isEqualTo(ErrorCode.NONE);
+    }
+}

@@ -1,0 +1,179 @@
+package io.rowlock.systemtest.outbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.rowlock.sql.ExposedFunctions;
+import io.rowlock.sql.InstallScript;
+import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.ReleasedSql;
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The SQL of an application's database through upgrades, restores, copies and changes of roles. */
+@SafetyTier
+class DatabaseRoutineTest extends InboxFixture {
+    private static final String DEFINITIONS = """
+        SELECT pg_get_functiondef(oid) || has_function_privilege('public', oid, 'EXECUTE') FROM pg_proc WHERE pronamespace = 'rowlock'::regnamespace
+        UNION ALL SELECT concat_ws(' ', table_name, ordinal_position, column_name, data_type, column_default)
+            FROM information_schema.columns WHERE table_schema = 'rowlock'
+        UNION ALL SELECT indexdef FROM pg_indexes WHERE schemaname = 'rowlock'
+        UNION ALL SELECT definition FROM pg_views WHERE schemaname = 'rowlock'
+        UNION ALL SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE NOT tgisinternal""";
+
+    private OutboxDatabase released(String name, String lastPart) {
+        PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), name);
+        OutboxDatabase.run(owner, ReleasedSql.upTo(lastPart));
+        return OutboxDatabase.withApplication(postgres.access(), owner, name + "_app");
+    }
+
+    @Test
+    void aChangedScriptHasANewRevisionAndKeepsLaterFunctions() {
+        assertThat(InstallScript.REVISION + ": " + (InstallScript.text() + InstallScript.forCluster()).hashCode())
+                .as("Raise InstallScript.REVISION, and then update this text")
+                .isEqualTo("1: -856581134");
+        assertThatThrownBy(() -> shop.own(
+                        "CREATE OR REPLACE FUNCTION rowlock.sql_revision() RETURNS integer LANGUAGE sql AS 'SELECT 999';"
+                                + InstallScript.text()))
+                .hasMessageContaining("functions of a later release");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"position-1", "table-1", "table-4"})
+    void anUpgradedDatabaseEqualsAFreshOne(String lastPart) throws SQLException {
+        OutboxDatabase older = released(lastPart.replace('-', '_'), lastPart);
+        older.own(InstallScript.text());
+        assertThat(older.query(DEFINITIONS)).containsExactlyInAnyOrderElementsOf(shop.query(DEFINITIONS));
+    }
+
+    @Test
+    void rightsThatARestoreHasLostAreReportedAndRepaired() throws SQLException {
+        OutboxDatabase restored = released("restored", "table-4");
+        restored.own(
+                "GRANT EXECUTE ON ALL FUNCTIONS IN SCHEMA rowlock TO PUBLIC",
+                "REVOKE ALL ON FUNCTION rowlock.take FROM PUBLIC");
+        restored.attachTo(broker, "restored");
+        awaitProblem("sql-rights In database restored.*: "
+                + String.join(", ", shop.query("SELECT unnest(rowlock.access_functions()) ORDER BY 1")) + ".");
+
+        restored.own(InstallScript.text());
+
+        assertThat(restored.query(DEFINITIONS)).containsExactlyInAnyOrderElementsOf(shop.query(DEFINITIONS));
+        assertThat(restored.query("SELECT " + ExposedFunctions.NAMES)).containsExactly("");
+    }
+
+    @Test
+    void aRestrictedRoleUsesOnlyItsGroups() {
+        OutboxDatabase team = OutboxDatabase.withApplication(postgres.access(), shop.owner(), "team");
+        shop.own("SELECT rowlock.restrict_groups('team', '{own,team-*}')");
+        for (String call : List.of(
+                "consume('%s', 't', 0, 0)",
+                "stored_position('%s', 't', 0)",
+                "reset_position('%s', 't', 0, 5)",
+                "open_inbox('%s/t', 'u')",
+                "open_inbox('%1$s', 't', from_group => '%1$s')")) {
+            String select = "SELECT rowlock." + call;
+            assertThatThrownBy(() -> team.run(select.formatted("owner")))
+                    .hasMessageContaining("may not use group 'owner'");
+            team.run(select.formatted("own"), select.formatted("team-a"));
+            shop.run(select.formatted("owner"));
+        }
+        assertThatThrownBy(() -> team.run("SELECT rowlock.open_inbox('theirs', 't')"))
+                .hasMessageContaining("may not use group 'theirs'");
+        shop.run("SELECT rowlock.schedule('theirs', '9999-01-01', 't', 'k', 'v')");
+        assertThatThrownBy(() -> team.run("SELECT rowlock.cancel('theirs')")).hasMessageStartingWith("42501");
+        assertThatThrownBy(() -> team.run("SELECT rowlock.restrict_groups('team', NULL)"))
+                .hasMessageStartingWith("42501");
+    }
+
+    @Test
+    void anInboxAndATableOutliveTheLoginThatOpenedThem() throws SQLException {
+        for (String login : List.of("monday", "tuesday")) {
+            OutboxDatabase.run(
+                    postgres.access(),
+                    "CREATE ROLE " + login + " LOGIN NOINHERIT PASSWORD 'p' IN ROLE shop_app",
+                    "ALTER ROLE " + login + " SET role = shop_app");
+        }
+        shop.own("CREATE SCHEMA copies", "GRANT ALL ON SCHEMA copies TO shop_app");
+        createTopic("rotated", 1);
+        String open = "SELECT rowlock.open_inbox('rotated', 'rotated')";
+        OutboxDatabase.run(
+                new PostgresAccess(shop.owner().url(), "monday", "p"),
+                open,
+                "SELECT rowlock.materialize('rotated', 'copies.rotated')");
+        OutboxDatabase.run(postgres.access(), "DROP ROLE monday");
+
+        send("rotated", 0, 1, "a=1");
+        awaitRows("copies.rotated", "a=1");
+        awaitInbox("rotated", "records, creator", "1 shop_app");
+        try (Connection next = new PostgresAccess(shop.owner().url(), "tuesday", "p").connect()) {
+            first(next, open);
+            assertThat(take(next, "rotated")).isEqualTo("a1");
+        }
+    }
+
+    @Test
+    void materializeRepairsATableThatHasLostItsGrantsOrItsOwner() {
+        shop.own("CREATE SCHEMA moved", "GRANT ALL ON SCHEMA moved TO shop_app");
+        createTopic("moved", 1);
+        String materialize = "SELECT rowlock.materialize('moved', 'moved.rows')";
+        shop.run(materialize, "REVOKE ALL ON moved.rows FROM shop", materialize);
+        send("moved", 0, 1, "a=1");
+        awaitRows("moved.rows", "a=1");
+
+        PostgresAccess admin = new PostgresAccess(
+                shop.owner().url(), postgres.access().user(), postgres.access().password());
+        OutboxDatabase.run(admin, "ALTER TABLE moved.rows OWNER TO shop");
+        shop.own(materialize);
+        send("moved", 0, 1, "a=2");
+        awaitRows("moved.rows", "a=2");
+    }
+
+    @Test
+    void oneCallClearsEveryTableOfACopyButNotOfTheOriginal() throws SQLException {
+        OutboxDatabase copy = OutboxDatabase.create(postgres.access(), "staging");
+        copy.own(
+                "CREATE TABLE before AS SELECT relname, relfilenode FROM pg_class WHERE relnamespace = 'rowlock'::regnamespace AND relkind = 'r'",
+                "SELECT rowlock.clear_copy()");
+        assertThat(copy.query("SELECT relname FROM before JOIN pg_class USING (relname, relfilenode)"))
+                .as("the tables that were not truncated")
+                .containsExactly("role_group");
+
+        copy.own("SELECT rowlock.outbox_claim('cluster', 1, 1, 0)");
+        assertThatThrownBy(() -> copy.own("SELECT rowlock.clear_copy()")).hasMessageContaining("has served");
+        try (Connection relay = copy.owner().connect()) {
+            relay.setAutoCommit(false);
+            first(relay, "SELECT rowlock.outbox_claim('cluster', 1, 2, 1000)");
+            CompletableFuture<Void> clearing =
+                    CompletableFuture.runAsync(() -> copy.own("SELECT rowlock.clear_copy(true)"));
+            Wait.until(
+                    "the call waits",
+                    () -> clearing.isDone()
+                            || !copy.query(
+                                            "SELECT pid FROM pg_stat_activity WHERE datname = 'staging' AND wait_event_type = 'Lock'")
+                                    .isEmpty());
+            relay.commit();
+            assertThatThrownBy(clearing::join).hasMessageContaining("may be the original");
+        }
+    }
+
+    @Test
+    void aRejectedRowWithTheIdOfAParkedOneIsParkedToo() {
+        createTopic("narrow", 1);
+        OutboxDatabase copy = OutboxDatabase.create(postgres.access(), "behind");
+        copy.attachTo(broker, "behind");
+        String rejected = "SELECT rowlock.produce('narrow', 'k', 'v', partition => 7)";
+        copy.run(rejected);
+        copy.await("SELECT id FROM rowlock.v_outbox_parked", "1");
+        copy.own("ALTER SEQUENCE rowlock.outbox_id RESTART;" + rejected);
+        copy.await("SELECT id FROM rowlock.v_outbox_parked", "1", "2");
+    }
+}

@@ -1,0 +1,119 @@
+package io.rowlock.connector.serde;
+
+import io.rowlock.connector.SerializationException;
+import io.rowlock.connector.compat.ForeignTypes;
+import io.rowlock.connector.support.ApiAccess;
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON of one channel, through the library that {@value #ATTRIBUTE} selects. Thread-safe. */
+public final class ChannelJson {
+
+    public static final String ATTRIBUTE = "json-library";
+    public static final String JACKSON = "jackson";
+    public static final String JSONB = "jsonb";
+
+    /** Finds the application's bean of a type. */
+    public interface Beans {
+        Optional<?> find(Class<?> type);
+    }
+
+    private final boolean isJsonb;
+    private final Beans beans;
+
+    /** Created on first use, because both libraries are optional, and a server creates channels before the application has started. */
+    private volatile @Nullable JsonLibrary library;
+
+    /** @throws IllegalArgumentException if the attribute names a library that is unknown or missing */
+    public ChannelJson(Map<String, String> attributes, Beans beans) {
+        this.beans = beans;
+        String name = attributes.get(ATTRIBUTE);
+        isJsonb = switch (name == null ? "" : name.strip()) {
+            case "" -> !ForeignTypes.HAS_JACKSON && ForeignTypes.HAS_JSONB;
+            case JACKSON -> {
+                require(ForeignTypes.HAS_JACKSON, "Jackson", "com.fasterxml.jackson.datatype:jackson-datatype-jsr310");
+                yield false;
+            }
+            case JSONB -> {
+                require(
+                        ForeignTypes.HAS_JSONB,
+                        "JSON-B",
+                        "io.quarkus:quarkus-jsonb in Quarkus, or else org.eclipse:yasson");
+                yield true;
+            }
+            default -> throw new IllegalArgumentException(ATTRIBUTE + " must be jackson or jsonb, not " + name);
+        };
+    }
+
+    private static void require(boolean isPresent, String library, String dependency) {
+        if (!isPresent) {
+            throw new IllegalArgumentException(
+                    "A channel uses " + library + ", which the application lacks. Add the dependency " + dependency);
+        }
+    }
+
+    public boolean isJsonb() {
+        return isJsonb;
+    }
+
+    private JsonLibrary library() {
+        JsonLibrary known = library;
+        if (known == null) {
+            // The constant keeps JSON-B out of a native image that lacks it.
+            known = ForeignTypes.HAS_JSONB && isJsonb ? JsonbLibrary.of(beans) : JacksonLibrary.of(beans);
+            library = known;
+        }
+        return known;
+    }
+
+    private boolean matchesVertx() {
+        return !(isJsonb || ForeignTypes.HAS_JACKSON) || library().matchesVertx();
+    }
+
+    /**
+     * Writes a basic type in Kafka's format, and any other as JSON.
+     *
+     * @throws SerializationException if the value cannot be written
+     */
+    byte[] writeByType(Object value) {
+        return BasicFormat.forValue(value) != null || matchesVertx() ? DefaultSerde.write(value) : write(value);
+    }
+
+    /**
+     * Reverses {@link #writeByType}. Returns the bytes if the type says nothing of their format.
+     *
+     * @throws SerializationException if the bytes cannot be read as the type
+     */
+    public Object readByType(byte[] bytes, Type type) {
+        if (type instanceof Class<?> simple && simple != Object.class) {
+            return BasicFormat.forType(simple) != null || matchesVertx()
+                    ? DefaultSerde.read(bytes, simple)
+                    : read(bytes, simple);
+        }
+        return type instanceof ParameterizedType ? read(bytes, type) : bytes;
+    }
+
+    /** @throws SerializationException if the value cannot be written as JSON */
+    byte[] write(@Nullable Object value) {
+        try {
+            return library().write(value);
+        } catch (IOException | RuntimeException e) {
+            throw ApiAccess.get().serializationException("cannot write the value as JSON: " + e.getMessage(), e);
+        }
+    }
+
+    /** @throws SerializationException if the bytes are not JSON of this type */
+    Object read(byte[] bytes, Type type) {
+        try {
+            return library().read(bytes, type);
+        } catch (IOException | RuntimeException e) {
+            throw ApiAccess.get()
+                    .serializationException(
+                            "cannot deserialize the bytes as JSON of " + type.getTypeName() + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.rowlock.admin;
+
+import io.rowlock.client.TopicPartition;
+import io.rowlock.planner.FactorPlanner;
+import io.rowlock.planner.ImpossiblePlanException;
+import io.rowlock.planner.Move;
+import io.rowlock.protocol.ErrorCode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Changes a topic's replication factor by reassignments. All state is in the cluster, and all moves start at once, so they complete
+ * without the caller. Only the throttle then stays, until a later {@link #advance}.
+ */
+public record FactorChange(AdminSession session, String topic, int factor) {
+
+    private static final String MIN_ISR = "min.insync.replicas";
+    private static final String BALANCER_RATE = "balancer.throttled.rate";
+
+    /**
+     * The moves that have not completed.
+     *
+     * @param bytes what their new replicas still lack
+     * @param nodesDown the nodes that they wait for
+     */
+    public record Remainder(List<Move<TopicPartition>> moves, long bytes, Set<Integer> nodesDown) {
+
+        /** Whether a partition loses a copy. */
+        public boolean lowers() {
+            return moves.stream()
+                    .anyMatch(move -> move.to().size() < move.from().size());
+        }
+    }
+
+    /** @param unstarted the part of {@code moves} that no reassignment covers */
+    private record Plan(ClusterState state, List<Move<TopicPartition>> moves, List<Move<TopicPartition>> unstarted) {}
+
+    /**
+     * Checks that the change is possible, and changes nothing.
+     *
+     * @param settings the topic settings that the caller sets before it advances
+     */
+    public Remainder preview(Map<String, String> settings) {
+        return remainder(session.retrying(() -> plan(settings)));
+    }
+
+    /**
+     * Starts the missing moves. Unless reassignments have a throttle, they get the balancer's rate, until a call finds no move left.
+     */
+    public Remainder advance() {
+        Plan plan = session.retrying(() -> plan(Map.of()));
+        Reassignments reassignments = new Reassignments(session);
+        long throttle = plan.state().throttle();
+        if (throttle == Long.MAX_VALUE) {
+            if (plan.moves().stream().anyMatch(move -> !move.added().isEmpty())) {
+                reassignments.throttle(balancerRate(plan.state()));
+            }
+        } else if (plan.moves().isEmpty() && throttle == balancerRate(plan.state())) {
+            reassignments.throttle(Long.MAX_VALUE);
+        }
+        reassignments.start(plan.unstarted(), true);
+        return remainder(plan);
+    }
+
+    /** Releases before the balancer lack the setting. */
+    private long balancerRate(ClusterState state) {
+        if (state.live().isEmpty()) {
+            throw new CommandException(CommandException.Reason.UNAVAILABLE, "No node is up.", null);
+        }
+        String rate = Configs.ofNode(session, state.live().get(0)).values().get(BALANCER_RATE);
+        return rate == null ? Long.MAX_VALUE : Long.parseLong(rate);
+    }
+
+    private Plan plan(Map<String, String> settings) {
+        ClusterState state = ClusterState.read(session);
+        List<Topics.Partition> partitions = Topics.of(session, topic);
+        Map<TopicPartition, Move<TopicPartition>> later = new Reassignments(session).list();
+        Map<Topics.Partition, List<Integer>> current = new LinkedHashMap<>();
+        List<Move<TopicPartition>> moves = new ArrayList<>();
+        for (Topics.Partition partition : partitions) {
+            Move<TopicPartition> running = state.ongoing().get(partition.id());
+            if (running == null && later.containsKey(partition.id())) {
+                // The partition may list both its old and its new replicas.
+                throw new CommandException(
+                        CommandException.Reason.UNAVAILABLE,
+                        "The partition " + partition.id() + " has begun to move.",
+                        null);
+            }
+            current.put(partition, running == null ? partition.replicas() : running.to());
+            if (running != null
+                    && running.to().size() == factor
+                    && running.from().size() != factor) {
+                moves.add(running);
+            }
+        }
+        List<Move<TopicPartition>> unstarted = resize(state, current);
+        if (current.values().stream().anyMatch(replicas -> replicas.size() > factor)) {
+            requireMinIsr(settings);
+        }
+        moves.addAll(unstarted);
+        return new Plan(state, moves, unstarted);
+    }
+
+    private List<Move<TopicPartition>> resize(ClusterState state, Map<Topics.Partition, List<Integer>> current) {
+        if (current.values().stream().allMatch(replicas -> replicas.size() == factor)) {
+            return List.of();
+        }
+        List<List<Integer>> others = Topics.flatten(Topics.all(session)).stream()
+                .filter(each -> !each.id().topic().equals(topic))
+                .map(Topics.Partition::replicas)
+                .toList();
+        FactorPlanner planner = new FactorPlanner(state.racks(), state.targets(Set.of()), current.values(), others);
+        try {
+            return current.entrySet().stream()
+                    .filter(each -> each.getValue().size() != factor)
+                    .map(each -> new Move<>(
+                            each.getKey().id(),
+                            each.getValue(),
+                            planner.resize(each.getValue(), each.getKey().isr(), factor)))
+                    .toList();
+        } catch (ImpossiblePlanException e) {
+            throw AdminErrors.failure(ErrorCode.INVALID_REPLICATION_FACTOR, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A leader requires no more replicas than it has, so the setting would silently cease to hold. */
+    private void requireMinIsr(Map<String, String> settings) {
+        String required = settings.containsKey(MIN_ISR)
+                ? settings.get(MIN_ISR)
+                : Configs.ofTopic(session, topic).values().get(MIN_ISR);
+        if (required != null && required.matches("\\d{1,9}") && Integer.parseInt(required) > factor) {
+            throw AdminErrors.failure(
+                    ErrorCode.INVALID_REPLICATION_FACTOR,
+                    "The topic " + topic + " has " + MIN_ISR + "=" + required + ", which a replication factor of "
+                            + factor + " cannot meet. Lower that setting too.");
+        }
+    }
+
+    private Remainder remainder(Plan plan) {
+        ClusterState state = plan.state();
+        LogSizes sizes = new LogSizes(session);
+        if (!plan.moves().isEmpty()) {
+            sizes.update(
+                    state.live(), plan.moves().stream().map(Move::partition).toList());
+        }
+        return new Remainder(
+                plan.moves(), plan.moves().stream().mapToLong(sizes::bytesLeft).sum(), state.awaitedBy(plan.moves()));
+    }
+}

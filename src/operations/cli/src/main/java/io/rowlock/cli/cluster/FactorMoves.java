@@ -1,0 +1,46 @@
+package io.rowlock.cli.cluster;
+
+import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.CommandException;
+import io.rowlock.admin.FactorChange;
+import io.rowlock.cli.terminal.Row;
+import io.rowlock.cli.terminal.Terminal;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** Shows and completes a {@link FactorChange}. */
+public final class FactorMoves {
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(100);
+
+    private FactorMoves() {}
+
+    public static List<Row> rows(FactorChange.Remainder plan) {
+        return plan.moves().stream().map(MovePlan::describe).toList();
+    }
+
+    /** Returns when every partition has its replicas, and the new ones are in the ISR. */
+    public static void complete(FactorChange change, Terminal terminal) {
+        MoveNotes notes = new MoveNotes(terminal);
+        Duration pause = FIRST_PAUSE;
+        try {
+            while (true) {
+                FactorChange.Remainder left = notes.patiently(change::advance);
+                if (left.moves().isEmpty()) {
+                    return;
+                }
+                notes.left(left.moves().size(), left.bytes(), left.nodesDown());
+                AdminSession.pause(pause);
+                pause = Collections.min(List.of(pause.multipliedBy(2), MoveNotes.INTERVAL));
+            }
+        } catch (CommandException e) {
+            if (e.reason() == CommandException.Reason.INTERRUPTED) {
+                terminal.note(
+                        "Started moves continue. To follow them and remove their throttle, run: rowlock topic alter "
+                                + change.topic() + " --replication-factor " + change.factor());
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Shows and changes the settings of topics, groups and nodes. */
+@NullMarked
+package io.rowlock.cli.settings;
+
+import org.jspecify.annotations.NullMarked;
