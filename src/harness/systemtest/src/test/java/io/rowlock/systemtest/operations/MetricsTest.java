@@ -105,7 +105,12 @@ class MetricsTest {
                     seen = scrape();
                     assertThat(seen.sum(lag)).as(lag).isEqualTo(RECORDS / 2.0);
                     assertThat(seen.sum("rowlock_lease_held")).as("leases").isEqualTo(Cluster.NODES);
-                    assertThat(seen.names()).contains("rowlock_link_lag_seconds");
+                    // These have samples, and so labels, only after a periodic task has run.
+                    assertThat(seen.names())
+                            .contains(
+                                    "rowlock_link_lag_seconds",
+                                    "rowlock_consumer_lag_records",
+                                    "rowlock_consumer_lag_seconds");
                 });
     }
 
