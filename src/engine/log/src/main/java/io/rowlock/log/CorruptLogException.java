@@ -12,6 +12,9 @@ public final class CorruptLogException extends IOException {
     @Serial
     private static final long serialVersionUID = 1L;
 
+    /** The manual's steps for a log that a start rejects. */
+    public static final String GUIDE = "docs/manage/troubleshooting.md#a-log-is-corrupt-at-startup";
+
     private final transient Path file;
     private final long position;
 
@@ -27,9 +30,7 @@ public final class CorruptLogException extends IOException {
 
     /** The repair steps for an operator. */
     public String advice() {
-        return "Stop the node and copy the partition's directory to a safe place. Then restore it from a replica or a backup. If you have neither, you can give up all later records and segments: truncate that file"
-                + " (truncate -s " + position + "), and set the last number of the partition's line in"
-                + " recovery-point-offset-checkpoint in the data directory to 0.";
+        return "Stop the node, and run rowlock check on its data directory. See " + GUIDE + ".";
     }
 
     /** The position of the first invalid byte. */

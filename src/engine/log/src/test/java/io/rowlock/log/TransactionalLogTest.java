@@ -136,7 +136,7 @@ class TransactionalLogTest {
         assertThat(findings()).singleElement().satisfies(finding -> {
             assertThat(finding.isDamage()).isTrue();
             assertThat(finding.file()).isEqualTo(indexFile(0));
-            assertThat(finding.advice()).contains("delete the segment's .index file");
+            assertThat(finding.remedy()).isEqualTo(Finding.Remedy.DELETE_OFFSET_INDEX);
         });
         Files.delete(LogFiles.index(log.directory(), 0));
         open();

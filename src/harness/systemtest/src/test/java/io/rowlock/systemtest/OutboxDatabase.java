@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.sql.InstallScript;
+import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
@@ -137,5 +139,13 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
         Wait.until(
                 "the outbox is empty",
                 () -> query("SELECT topic FROM rowlock.v_outbox_backlog").isEmpty());
+    }
+
+    /** Runs {@code rowlock group move-positions} with a node's settings. It must succeed. */
+    public CommandResult movePositions(RowlockProcess node, String... options) {
+        List<String> command = new ArrayList<>(List.of("env", "PGPASSWORD=" + owner.password()));
+        command.addAll(node.commandLine("group", "move-positions", owner.url(), "--username", owner.user()));
+        command.addAll(List.of(options));
+        return CommandResult.of(command, "").expectSuccess();
     }
 }

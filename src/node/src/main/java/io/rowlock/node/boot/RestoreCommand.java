@@ -1,6 +1,7 @@
 package io.rowlock.node.boot;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
+import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.node.backup.BackupException;
 import io.rowlock.node.backup.BackupException.Subject;
 import io.rowlock.node.backup.Restore;
@@ -11,13 +12,16 @@ import io.rowlock.node.bucket.ObjectStores;
 import io.rowlock.node.command.CommandSettings;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.node.config.files.NodeConfigReader;
+import io.rowlock.node.drill.Drill;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.RealDisk;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.objects.ObjectStore;
 import io.rowlock.postgres.EmbeddedPostgres;
 import io.rowlock.store.database.DatabaseUrl;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -27,6 +31,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -44,6 +49,7 @@ import picocli.CommandLine.Unmatched;
             "Create a new cluster from a backup in a bucket.",
             "Run it once, with the settings of one new node, and then start the nodes. Repeat it to continue after an"
                     + " interruption. See docs/manage/backup-and-restore.md.",
+            "With --drill, it restores into a temporary node instead, and uses only the settings that open the bucket.",
             ""
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -105,13 +111,32 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Print what the backup has. Change nothing.")
     boolean dryRun;
 
+    @Option(
+            names = "--drill",
+            paramLabel = "DIRECTORY",
+            description = "Test the backup with a temporary node in this new directory.")
+    @Nullable
+    Path drill;
+
+    @Option(names = "--serve", description = "Let the drill's node serve clients on this machine until Ctrl-C.")
+    boolean serve;
+
     @Unmatched
     List<String> settingArguments = new ArrayList<>();
+
+    private final Terminal terminal;
+
+    RestoreCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
 
     @Override
     public Integer call() throws Exception {
         Instant limit = checkArguments();
         CommandSettings.apply(spec, settingArguments);
+        if (drill != null) {
+            return runDrill(drill);
+        }
         NodeSettings settings = NodeConfigReader.read().settings();
         try {
             run(
@@ -126,8 +151,27 @@ final class RestoreCommand implements Callable<Integer> {
         }
     }
 
+    private int runDrill(Path directory) throws IOException {
+        System.setProperty("rowlock.object-storage.url", from);
+        BucketSettings source = NodeConfigReader.read().settings().bucket();
+        if (source == null) {
+            throw new ParameterException(spec.commandLine(), "--from is empty: write the backup's URL.");
+        }
+        List<String> choice = new ArrayList<>(ignoreDamage ? List.of("--ignore-damage") : List.of());
+        BiConsumer<String, @Nullable Object> pass =
+                (option, value) -> choice.addAll(value == null ? List.of() : List.of(option + "=" + value));
+        pass.accept("--cluster", cluster);
+        pass.accept("--manifest", manifest);
+        pass.accept("--before", before);
+        return new Drill(directory, terminal).run(source.withRegion(fromRegion), choice, serve);
+    }
+
     /** Returns the time of {@code --before}. */
     private @Nullable Instant checkArguments() {
+        if (drill == null ? serve : dryRun || !nodes.isEmpty()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--serve needs --drill, which takes neither --nodes nor --dry-run.");
+        }
         if (nodes.stream().anyMatch(id -> id < 0)) {
             throw new ParameterException(spec.commandLine(), "A node id is negative: write numbers of 0 or more.");
         }

@@ -4,9 +4,11 @@ import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import io.rowlock.cli.ClientCommands;
+import io.rowlock.cli.group.GroupCommand;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.node.command.RowlockCommand;
 import io.rowlock.node.command.SettingArguments;
+import io.rowlock.node.command.sql.NodeGroupCommand;
 import io.rowlock.node.command.sql.SqlCommand;
 import io.rowlock.node.config.NodeSettings;
 import io.rowlock.ports.settings.InvalidConfigException;
@@ -63,9 +65,10 @@ public final class Rowlock {
     /** The commands that {@link RowlockCommand} does not declare itself. */
     static List<Object> commands(Terminal terminal) {
         List<Object> commands = new ArrayList<>(ClientCommands.all(terminal));
+        commands.replaceAll(each -> each instanceof GroupCommand ? new NodeGroupCommand(terminal) : each);
         commands.add(new SqlCommand(terminal));
         commands.add(new RebuildCommand());
-        commands.add(new RestoreCommand());
+        commands.add(new RestoreCommand(terminal));
         return commands;
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -31,11 +32,19 @@ import picocli.CommandLine.Unmatched;
         name = "check",
         customSynopsis = {
             "rowlock check DIRECTORY [--topic NAME] [--partition NUMBER] [--segments] [--json]",
+            "       rowlock check DIRECTORY --repair [OPTION]...",
             "       rowlock check --bucket URL [--cluster ID] [--SETTING=VALUE]..."
         },
-        description = "Verify the data directory of a stopped node, or the newest backup in a bucket. Changes nothing.",
+        description = {
+            "Verify the data directory of a stopped node, or the newest backup in a bucket.",
+            "Only --repair changes anything. It prints its steps, and asks first."
+        },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:No damage", "1:Damage found", "2:The directory or the bucket could not be checked"})
+        exitCodeList = {
+            "0:No damage, or none remains",
+            "1:Damage found",
+            "2:The directory or the bucket could not be checked"
+        })
 final class CheckSubcommand implements Callable<Integer> {
 
     @Spec
@@ -70,6 +79,9 @@ final class CheckSubcommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object instead of text.")
     boolean json;
 
+    @Mixin
+    RepairOptions repair = new RepairOptions();
+
     @Unmatched
     List<String> settingArguments = new ArrayList<>();
 
@@ -89,13 +101,21 @@ final class CheckSubcommand implements Callable<Integer> {
         CheckCommand.Options options = options();
         int threads = Runtime.getRuntime().availableProcessors();
         try (WorkerPool workers = new WorkerPool("rowlock-check", threads, Throwable::printStackTrace)) {
+            if (repair.isRequested(spec.commandLine())) {
+                return repair.run(spec.commandLine(), directory, options, workers);
+            }
             return new CheckCommand(new RealDisk(), new SystemClock(), workers, System.out, System.err)
                     .run(directory, options);
         }
     }
 
     private int checkBucket(String url) throws InterruptedException {
-        if (directory != null || topic != null || partition != null || segments || json) {
+        if (directory != null
+                || topic != null
+                || partition != null
+                || segments
+                || json
+                || repair.isRequested(spec.commandLine())) {
             throw new ParameterException(spec.commandLine(), "--bucket takes only --cluster and settings.");
         }
         CommandSettings.apply(spec, settingArguments);

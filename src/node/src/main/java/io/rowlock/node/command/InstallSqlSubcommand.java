@@ -1,19 +1,14 @@
 package io.rowlock.node.command;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
-import io.rowlock.ports.settings.ProcessText;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.sql.SourceSettings;
-import io.rowlock.store.database.DatabaseUrl;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Runs the {@link InstallScript} in an application's database. */
@@ -30,29 +25,16 @@ import picocli.CommandLine.Spec;
 final class InstallSqlSubcommand implements Callable<Integer> {
     private static final int DATABASE_FAILED = 4;
 
-    private static final String PASSWORD = "PGPASSWORD";
-
     @Spec
     CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "JDBC_URL", description = "Such as jdbc:postgresql://host:5432/shop.")
-    String url = "";
-
-    @Option(names = "--username", paramLabel = "NAME", description = "The role that owns the functions.")
-    @Nullable
-    String username;
+    @Mixin
+    ApplicationDatabase application = new ApplicationDatabase();
 
     @Override
     public Integer call() {
-        String password = System.getenv(PASSWORD);
-        SourceSettings database;
-        try {
-            database = new SourceSettings(
-                    "install", url, username, password == null ? null : ProcessText.value(PASSWORD, password), null);
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "Cannot install the functions: " + e.getMessage() + ".");
-        }
-        String shown = DatabaseUrl.withoutSecrets(url);
+        SourceSettings database = application.settings(spec.commandLine(), "install the functions");
+        String shown = application.shownUrl();
         try (Connection connection = database.connect()) {
             // An upgrade reads all waiting rows. After a socket timeout, it would go on with its locks.
             connection.setNetworkTimeout(Runnable::run, 0);

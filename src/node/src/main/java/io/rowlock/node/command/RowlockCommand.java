@@ -104,13 +104,18 @@ public final class RowlockCommand implements Callable<Integer> {
                 .setExecutionExceptionHandler((failure, command, parsed) -> report.applyAsInt(failure))
                 .setExecutionStrategy(RowlockCommand::run);
         line.getCommandSpec().version("Rowlock " + Version.number());
-        // Subcommands inherit the root's tolerance for unmatched arguments, and would ignore them.
-        for (CommandLine command : line.getSubcommands().values()) {
-            command.setUnmatchedArgumentsAllowed(
-                    !command.getCommandSpec().unmatchedArgsBindings().isEmpty());
-        }
+        rejectUnmatched(line);
         arrangeHelp(line);
         return line.execute(arguments);
+    }
+
+    /** Subcommands inherit the root's tolerance for unmatched arguments, and would ignore them. */
+    private static void rejectUnmatched(CommandLine parent) {
+        for (CommandLine command : parent.getSubcommands().values()) {
+            command.setUnmatchedArgumentsAllowed(
+                    !command.getCommandSpec().unmatchedArgsBindings().isEmpty());
+            rejectUnmatched(command);
+        }
     }
 
     /** Returns only the command that the first argument names, if any. Picocli is slow to read the options of all. */

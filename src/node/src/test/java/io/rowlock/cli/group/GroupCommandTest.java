@@ -118,7 +118,7 @@ class GroupCommandTest extends OnOneNode {
         assertThat(run("group list")).contains("evil\\u001b[2J\\n\\u202e  ").doesNotContain("\u001b");
         assertThat(command().run("group describe --json", name).json().getString("group"))
                 .isEqualTo(name);
-        assertThat(fail(2, "group delete", name)).doesNotContain("\u001b").hasLineCount(1);
+        assertThat(fail(2, "group delete", name)).doesNotContain("\u001b").hasLineCount(3);
     }
 
     @Test
@@ -140,5 +140,15 @@ class GroupCommandTest extends OnOneNode {
 
         assertThat(column("workers", "offset")).containsExactly("1");
         assertThat(column("workers", "lag")).containsExactly("2");
+    }
+
+    @Test
+    void aWorkerAcceptsOnlyThePrintedRecords() {
+        command().input("one\ntwo\nthree\n").run("produce chores");
+
+        assertThat(run("consume chores --queue helpers -n 2")).isEqualTo("one\ntwo\n");
+        assertThat(command().run("group delete helpers --dry-run").err()).containsPattern("chores +0 +2\n");
+        assertThat(run("consume chores --queue helpers -n 1")).isEqualTo("three\n");
+        assertThat(fail(2, "consume chores --queue helpers --exit")).contains("takes none of");
     }
 }

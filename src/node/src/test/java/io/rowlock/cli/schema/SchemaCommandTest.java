@@ -235,4 +235,32 @@ class SchemaCommandTest extends OnOneNode {
         assertThat(fail(1, "schema list --registry-url " + registry.url().replace("/registry", "/")))
                 .contains("ends with /registry");
     }
+
+    @Test
+    void importsWithTheSameIdsUnlessTheyConflict() throws Exception {
+        try (LocalRegistry source = new LocalRegistry();
+                LocalRegistry target = new LocalRegistry();
+                LocalRegistry used = new LocalRegistry()) {
+            command().input("\"int\"").run("schema register z - --type AVRO --registry-url", source.url());
+            command().input(ORDER).run("schema register a - --registry-url", source.url());
+            command().input(ORDER).run("schema register other - --registry-url", used.url());
+            String importInto = "schema import " + source.url() + " --registry-url";
+
+            assertThat(command().run(importInto, target.url(), "--dry-run").err())
+                    .containsPattern("2 +2 +2 ");
+            assertThat(run("schema list --registry-url", target.url())).isEmpty();
+            run(importInto, target.url(), "--yes");
+            assertThat(run("schema list --registry-url", target.url()))
+                    .isEqualTo(run("schema list --registry-url", source.url()));
+            assertThat(command()
+                            .run(importInto, target.url(), "--yes", "--json")
+                            .json()
+                            .getInt("newVersions"))
+                    .isZero();
+
+            assertThat(fail(1, importInto, used.url(), "--yes"))
+                    .contains("version 1 of z with the id 1", "version 1 of other");
+            command().input("\"long\"").run("schema register later - --type AVRO --registry-url", used.url());
+        }
+    }
 }

@@ -14,6 +14,7 @@ import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
 import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.tier.SafetyTier;
+import jakarta.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,8 @@ class SecurityCommandsTest {
                 "User:admin",
                 "allow.everyone.if.no.acl.found",
                 "false",
+                "delegation.token.secret.key",
+                "the-key",
                 "connection.failed.authentication.delay.ms",
                 "0");
         return new SaslBroker(directory.resolve("data"), SaslBroker.PASSWORD_MECHANISMS, settings, "admin", "bob");
@@ -200,6 +203,42 @@ class SecurityCommandsTest {
                             .expect(4)
                             .err())
                     .contains("certificate");
+        }
+    }
+
+    @Test
+    void onlyItsOwnerAndRenewersManageAToken() throws Exception {
+        try (SaslBroker broker = start()) {
+            JsonObject token = as(broker, "admin")
+                    .run("token create --max-lifetime 2d --json")
+                    .json();
+            String id = token.getString("id");
+
+            assertThat(as(broker, "admin").run("token list").out())
+                    .contains(id)
+                    .doesNotContain(token.getString("hmac"));
+            assertThat(as(broker, "bob")
+                            .start("token delete --yes --", id)
+                            .expect(1)
+                            .err())
+                    .contains("no token");
+            as(broker, "bob").start("token create --owner admin").expect(4);
+            assertThat(as(broker, "admin")
+                            .run("token renew --period 30d --json --", id)
+                            .json()
+                            .getString("expiresAt"))
+                    .isBetween(token.getString("expiresAt"), token.getString("renewableUntil"));
+            as(broker, "admin").run("token delete --dry-run --", id);
+            as(broker, "admin").run("token delete --yes --", id);
+
+            String shared = as(broker, "admin")
+                    .run("token create --renewer User:bob --json")
+                    .json()
+                    .getString("id");
+            as(broker, "bob").run("token renew --", shared);
+            assertThat(as(broker, "admin").run("token list").out())
+                    .contains(shared)
+                    .doesNotContain(id);
         }
     }
 }

@@ -70,4 +70,24 @@ class TransactionCommandTest extends OnOneNode {
         }
         assertThat(run("consume busy -n 2 --read-committed")).isEqualTo("pending\npending\n");
     }
+
+    @Test
+    void listsProducersAndLeavesALiveTransactionToItsCoordinator() {
+        try (KafkaProducer<String, String> producer = producer("live")) {
+            begin(producer, "live");
+            String id = command()
+                    .run("transaction describe live --json")
+                    .json()
+                    .getJsonNumber("producerId")
+                    .toString();
+
+            assertThat(run("topic producers live")).containsPattern("\n0 +" + id + " +\\d+ +0 +\\S+ +0\n");
+            assertThat(run("topic storage live")).containsPattern("\n0 +1 +leader +[1-9]\\d* +0 +-\n");
+            assertThat(command().run("transaction abort live --dry-run").err())
+                    .contains("Ongoing", "nothing was changed");
+            assertThat(fail(1, "transaction abort-hanging live --yes", id)).contains("it is not hanging");
+            producer.commitTransaction();
+        }
+        assertThat(run("consume live -n 1 --read-committed")).isEqualTo("pending\n");
+    }
 }

@@ -23,6 +23,8 @@ public final class Offsets {
 
     private static final long EARLIEST = -2;
     private static final long LATEST = -1;
+    private static final long EARLIEST_LOCAL = -4;
+    private static final long LATEST_TIERED = -5;
     private static final int CONSUMER = -1;
 
     private Offsets() {}
@@ -65,6 +67,16 @@ public final class Offsets {
     /** Returns the ranges up to the high watermarks. Omits partitions that do not exist, or that the user may not describe. */
     public static Map<TopicPartition, Range> visibleRanges(AdminSession session, Set<TopicPartition> partitions) {
         return ranges(session, Topics.current(session, partitions), false);
+    }
+
+    /** Returns the first offset on each leader's disk. */
+    public static Map<TopicPartition, Long> localStarts(AdminSession session, Collection<Topics.Partition> partitions) {
+        return list(session, partitions, EARLIEST_LOCAL, false);
+    }
+
+    /** Returns the last offset of each tiered partition in the bucket, or -1. */
+    public static Map<TopicPartition, Long> lastTiered(AdminSession session, Collection<Topics.Partition> partitions) {
+        return list(session, partitions, LATEST_TIERED, false);
     }
 
     /** Returns the first offset at or after a time, or -1 without such a record. */

@@ -12,6 +12,7 @@ import io.rowlock.cli.records.ProduceCommand;
 import io.rowlock.cli.schema.SchemaCommand;
 import io.rowlock.cli.security.AclCommand;
 import io.rowlock.cli.security.QuotaCommand;
+import io.rowlock.cli.security.TokenCommand;
 import io.rowlock.cli.security.UserCommand;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.cli.topic.TopicCommand;
@@ -32,6 +33,7 @@ public final class ClientCommands {
                 new TransactionCommand(terminal),
                 new SchemaCommand(terminal),
                 new UserCommand(terminal),
+                new TokenCommand(terminal),
                 new AclCommand(terminal),
                 new QuotaCommand(terminal),
                 new ApplyCommand(terminal),

@@ -30,7 +30,7 @@ public final class CheckCommand {
      */
     public record Options(@Nullable String topic, @Nullable Integer partition, boolean segments, boolean json) {
 
-        private boolean includes(TopicPartition found) {
+        boolean includes(TopicPartition found) {
             return (topic == null || topic.equals(found.topic()))
                     && (partition == null || partition == found.partition());
         }
@@ -56,12 +56,15 @@ public final class CheckCommand {
         try {
             return check(root, options);
         } catch (NoSuchFileException | NotDirectoryException e) {
-            err.println(
-                    root + " is not a Rowlock data directory: " + e.getMessage() + " is missing or of the wrong type.");
+            err.println(notADataDirectory(root, e));
         } catch (IOException e) {
             err.println(root + " cannot be read: " + e);
         }
         return NOT_CHECKED;
+    }
+
+    static String notADataDirectory(Path root, IOException cause) {
+        return root + " is not a Rowlock data directory: " + cause.getMessage() + " is missing or of the wrong type.";
     }
 
     private int check(Path root, Options options) throws IOException {

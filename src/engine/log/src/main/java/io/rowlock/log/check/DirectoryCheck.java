@@ -21,7 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** Checks a data directory by cross-checking its files. Takes no lock and opens files only for reading. */
 public final class DirectoryCheck {
 
-    private static final String META = "meta.properties";
+    static final String JOURNAL = "journal";
+
+    static final String META = "meta.properties";
     private static final String ID_KEY = "directory.id=";
     private static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
     private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
@@ -85,7 +87,7 @@ public final class DirectoryCheck {
     }
 
     private void checkJournal() {
-        Path journal = root.resolve("journal");
+        Path journal = root.resolve(JOURNAL);
         try {
             long bytes = JournalReader.open(disk, root).pendingBytes();
             if (bytes > 0) {
@@ -102,8 +104,7 @@ public final class DirectoryCheck {
                     -1,
                     -1,
                     String.valueOf(e.getMessage()),
-                    "move it and " + META
-                            + " out of the data directory; the replicas then leave the ISR and catch up"));
+                    "if it cannot be restored, repeat this command with --repair --discard-journal"));
         }
     }
 

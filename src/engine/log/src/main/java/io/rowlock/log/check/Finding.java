@@ -1,5 +1,6 @@
 package io.rowlock.log.check;
 
+import io.rowlock.log.CorruptLogException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param offset the first affected record, or -1
  * @param problem the description
  * @param advice the repair steps, or null if none are needed
+ * @param remedy what {@link RepairPlan} can do about it
  */
 public record Finding(
         Severity severity,
@@ -17,7 +19,8 @@ public record Finding(
         long position,
         long offset,
         String problem,
-        @Nullable String advice) {
+        @Nullable String advice,
+        Remedy remedy) {
 
     /** The severity of a finding. */
     public enum Severity {
@@ -27,12 +30,37 @@ public record Finding(
         NOTE
     }
 
+    /** A repair of a stopped node's files. */
+    public enum Remedy {
+        NONE,
+        /** The next start rebuilds the file. */
+        DELETE_FILE,
+        /** The next start rebuilds all indexes of a segment that lacks its offset index. */
+        DELETE_OFFSET_INDEX,
+        /** The log can end before the finding's position. */
+        TRUNCATE,
+        /** The log can begin with its first segment, or be emptied. */
+        SKIP_FIRST_SEGMENTS
+    }
+
     static Finding damage(Path file, long position, long offset, String problem, String advice) {
-        return new Finding(Severity.DAMAGE, file, position, offset, problem, advice);
+        return new Finding(Severity.DAMAGE, file, position, offset, problem, advice, Remedy.NONE);
+    }
+
+    static Finding damage(Path file, long position, long offset, String problem, Remedy remedy) {
+        String advice = switch (remedy) {
+            case NONE -> null;
+            case DELETE_FILE, DELETE_OFFSET_INDEX ->
+                "repeat this command with --repair, and the next start rebuilds the file";
+            case TRUNCATE, SKIP_FIRST_SEGMENTS ->
+                "start the node, which copies the records from another replica or the bucket."
+                        + " If the replica stays offline, see " + CorruptLogException.GUIDE;
+        };
+        return new Finding(Severity.DAMAGE, file, position, offset, problem, advice, remedy);
     }
 
     static Finding note(Path file, long position, long offset, String problem) {
-        return new Finding(Severity.NOTE, file, position, offset, problem, null);
+        return new Finding(Severity.NOTE, file, position, offset, problem, null, Remedy.NONE);
     }
 
     /** Whether it is damage. */

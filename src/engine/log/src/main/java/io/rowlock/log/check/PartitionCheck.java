@@ -1,6 +1,7 @@
 package io.rowlock.log.check;
 
 import io.rowlock.log.TopicPartition;
+import io.rowlock.log.check.Finding.Remedy;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.recovery.SegmentGaps;
 import io.rowlock.ports.Disk;
@@ -102,15 +103,12 @@ final class PartitionCheck {
                         checkpointedStart,
                         recoveryPoint,
                         offset -> epochs == null ? -1 : epochs.epochOf(offset))) {
-            findings.add(
-                    Finding.damage(
-                            directory,
-                            -1,
-                            checkpointedStart,
-                            "the segments below offset " + first + " are missing",
-                            epochs == null
-                                    ? SegmentGaps.FIRST_SEGMENTS_REMEDY
-                                    : "start the node, which copies them from another replica or the bucket. See docs/manage/troubleshooting.md#repair-damaged-records"));
+            findings.add(Finding.damage(
+                    directory,
+                    -1,
+                    checkpointedStart,
+                    "the segments below offset " + first + " are missing",
+                    Remedy.SKIP_FIRST_SEGMENTS));
         }
         checkGaps(results);
         checkEndOffset(segments, end);
@@ -146,7 +144,7 @@ final class PartitionCheck {
             String problem = "offsets " + end + " to " + (next - 1) + " are missing between this segment and the next";
             findings.add(
                     end < syncedOffset()
-                            ? Finding.damage(file, segment.bytes(), end, problem, SegmentCheck.RESTORE)
+                            ? Finding.damage(file, segment.bytes(), end, problem, Remedy.TRUNCATE)
                             : Finding.note(
                                     file, segment.bytes(), end, problem + "; the next start truncates the log here"));
         }
@@ -162,7 +160,7 @@ final class PartitionCheck {
                     position,
                     end,
                     "the log ends at offset " + end + ", but everything below " + recoveryPoint + " was synced",
-                    "restore the missing end from a replica or a backup"));
+                    Remedy.TRUNCATE));
         } else if (clean && recoveryPoint > 0 && end > recoveryPoint) {
             findings.add(Finding.damage(
                     file,
@@ -199,12 +197,8 @@ final class PartitionCheck {
         try {
             LogFormats.Epochs epochs = LogFormats.epochs(disk.readAll(file));
             if (epochs == null) {
-                findings.add(Finding.damage(
-                        file,
-                        0,
-                        -1,
-                        "it is not a valid leader epoch checkpoint",
-                        "delete this file while the node is stopped: the next start rebuilds it"));
+                findings.add(
+                        Finding.damage(file, 0, -1, "it is not a valid leader epoch checkpoint", Remedy.DELETE_FILE));
             }
             return epochs;
         } catch (NoSuchFileException e) {
@@ -272,8 +266,8 @@ final class PartitionCheck {
                 // In order of their names, so that the newest comes last.
                 producers = found;
             } else if (offset < syncedOffset()) {
-                findings.add(Finding.damage(
-                        file, 0, offset, "it is not a valid producer snapshot", "delete this file; " + DROPPED));
+                findings.add(
+                        Finding.damage(file, 0, offset, "it is not a valid producer snapshot", Remedy.DELETE_FILE));
             } else {
                 findings.add(Finding.note(file, 0, offset, "it is not a valid producer snapshot; " + DROPPED));
             }
@@ -286,13 +280,14 @@ final class PartitionCheck {
     private void checkEvictedProducers(Path file) {
         try {
             if (LogFormats.producersIn(disk.readAll(file)) < 0) {
-                findings.add(
-                        Finding.damage(
-                                file,
-                                0,
-                                -1,
-                                "it is not a valid producer snapshot",
-                                "copy it from another replica, or delete it; without it, the retry of an evicted batch may be appended again"));
+                findings.add(new Finding(
+                        Finding.Severity.DAMAGE,
+                        file,
+                        0,
+                        -1,
+                        "it is not a valid producer snapshot",
+                        "repeat this command with --repair, which deletes it. The retry of an evicted batch may then be appended again",
+                        Remedy.DELETE_FILE));
             }
         } catch (IOException e) {
             findings.add(unreadable(file, e));

@@ -1,5 +1,6 @@
 package io.rowlock.log.check;
 
+import io.rowlock.log.check.Finding.Remedy;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
@@ -15,13 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks one segment and its indexes. Not thread-safe. */
 final class SegmentCheck {
-
-    static final String RESTORE =
-            "copy the directory; then restore it from a replica or a backup, or truncate the file at this position and remove all later segments, which loses all later records";
-    private static final String REBUILD = "delete this file while the node is stopped: the next start rebuilds it";
-
-    private static final String REBUILD_ALL =
-            "delete the segment's .index file while the node is stopped: the next start rebuilds all its indexes";
 
     private final Disk disk;
     private final Path directory;
@@ -84,8 +78,7 @@ final class SegmentCheck {
             reportIndexProblem(LogFormats.TIME_INDEX, times);
             checkLastTimestamp(times);
         } catch (IOException e) {
-            findings.add(Finding.damage(
-                    log, -1, endOffset, "it cannot be read: " + e.getMessage(), "check the disk; " + RESTORE));
+            findings.add(Finding.damage(log, -1, endOffset, "it cannot be read: " + e.getMessage(), Remedy.TRUNCATE));
         }
         return new Result(
                 new SegmentReport(
@@ -113,7 +106,7 @@ final class SegmentCheck {
         } catch (NoSuchFileException e) {
             findings.add(Finding.note(file, -1, -1, "it is missing; the next start rebuilds it"));
         } catch (IOException e) {
-            findings.add(Finding.damage(file, -1, -1, "it cannot be read: " + e.getMessage(), REBUILD));
+            findings.add(Finding.damage(file, -1, -1, "it cannot be read: " + e.getMessage(), Remedy.DELETE_FILE));
         }
         return new byte[0];
     }
@@ -159,7 +152,7 @@ final class SegmentCheck {
                     "it says that offset " + batch.baseOffset() + " has leader epoch "
                             + epochs.epochOf(batch.baseOffset()) + ", but the batch at position " + position + " of "
                             + log.getFileName() + " says " + latestEpoch,
-                    REBUILD));
+                    Remedy.DELETE_FILE));
         }
     }
 
@@ -174,10 +167,14 @@ final class SegmentCheck {
                     position,
                     expected,
                     problem + "; the next valid batch follows after " + bytes + " bytes",
-                    RESTORE));
+                    Remedy.TRUNCATE));
         } else if (expected < syncedOffset || !isLast()) {
             findings.add(Finding.damage(
-                    log, position, expected, problem + "; the last " + bytes + " bytes hold no valid batch", RESTORE));
+                    log,
+                    position,
+                    expected,
+                    problem + "; the last " + bytes + " bytes hold no valid batch",
+                    Remedy.TRUNCATE));
         } else {
             findings.add(Finding.note(
                     log,
@@ -196,7 +193,7 @@ final class SegmentCheck {
         long offset = index.offset();
         findings.add(
                 offset < syncedOffset
-                        ? Finding.damage(file, index.position(), offset, problem, REBUILD)
+                        ? Finding.damage(file, index.position(), offset, problem, Remedy.DELETE_FILE)
                         : Finding.note(
                                 file, index.position(), offset, problem + "; the next start rebuilds it from there"));
     }
@@ -232,7 +229,12 @@ final class SegmentCheck {
             boolean trusted = problem.offset() < syncedOffset || nextBaseOffset <= syncedOffset;
             findings.add(
                     trusted
-                            ? Finding.damage(file, problem.position(), problem.offset(), problem.text(), REBUILD_ALL)
+                            ? Finding.damage(
+                                    file,
+                                    problem.position(),
+                                    problem.offset(),
+                                    problem.text(),
+                                    Remedy.DELETE_OFFSET_INDEX)
                             : Finding.note(
                                     file,
                                     problem.position(),
@@ -248,7 +250,7 @@ final class SegmentCheck {
                     "it ends with timestamp " + times.lastTimestamp() + ", but the batches reach " + maxTimestamp;
             findings.add(
                     endOffset <= syncedOffset
-                            ? Finding.damage(file, times.position(), endOffset, problem, REBUILD)
+                            ? Finding.damage(file, times.position(), endOffset, problem, Remedy.DELETE_FILE)
                             : Finding.note(
                                     file, times.position(), endOffset, problem + "; the next start rebuilds it"));
         }

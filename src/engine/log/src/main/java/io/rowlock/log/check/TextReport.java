@@ -49,7 +49,7 @@ final class TextReport {
                 + segment.maxTimestamp());
     }
 
-    private void print(Finding finding) {
+    void print(Finding finding) {
         out.println("  " + finding.severity() + " " + finding.file()
                 + (finding.position() < 0 ? "" : " at position " + finding.position())
                 + (finding.offset() < 0 ? "" : ", offset " + finding.offset()) + ": " + finding.problem() + ".");

@@ -23,7 +23,7 @@ final class DirectoryId {
 
     /**
      * Reads the id, and restores a damaged file from the {@link DirectoryOwner}. Without the file the directory gets a new id,
-     * because operators remove it from a copy that may lack records.
+     * because operators of earlier releases remove it from a copy that may lack records.
      */
     static UUID load(LogEnvironment environment, Path root) throws IOException {
         Disk disk = environment.disk();
@@ -62,7 +62,7 @@ final class DirectoryId {
         return null;
     }
 
-    private static UUID write(Disk disk, Path file, UUID id) throws IOException {
+    static UUID write(Disk disk, Path file, UUID id) throws IOException {
         disk.replace(file, ("version=1\n" + KEY + Base64Uuid.encode(id) + "\n").getBytes(StandardCharsets.UTF_8));
         return id;
     }

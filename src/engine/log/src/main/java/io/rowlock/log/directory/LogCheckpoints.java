@@ -73,6 +73,12 @@ record LogCheckpoints(
         highWatermarks.lower(limits);
     }
 
+    /** Durably raises a log start offset. */
+    void raiseLogStart(TopicPartition partition, long offset) throws IOException {
+        logStarts.raise(partition, offset);
+        logStarts.write();
+    }
+
     /** Removes a partition. The files are updated by {@link #writeIfRemoved} at the latest. */
     void remove(TopicPartition partition) {
         all().forEach(checkpoint -> checkpoint.remove(partition));

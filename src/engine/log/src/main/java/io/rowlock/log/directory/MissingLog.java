@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log that an earlier process had in the data directory, and whose directory or segments were gone at the start.
+ * A log that an earlier process had in the data directory, and that was gone at the start, or that a repair has shortened since.
  *
  * @param topicId null if only a checkpoint names the partition, as in a directory of the first release
  */

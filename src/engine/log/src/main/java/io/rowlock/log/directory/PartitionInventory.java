@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * only if its recovery point proves that it was durable.
  *
  * <p>A line also has the number of segments at the last checkpoint, so that only a log with fewer is searched for gaps.
+ *
+ * <p>A repair that gives up records appends a line of another form, by which the log counts as missing once.
  */
 final class PartitionInventory {
 
@@ -40,6 +43,8 @@ final class PartitionInventory {
     private static final System.Logger LOG = System.getLogger(PartitionInventory.class.getName());
 
     private static final Pattern LINE = Pattern.compile("([\\w.-]+) (\\S+) (\\d{1,9})");
+
+    private static final String SHORTENED = " shortened";
 
     /** The file is rewritten once it has more obsolete lines than this, and than current ones. */
     private static final int OBSOLETE_LINES_MIN = 1_000;
@@ -54,6 +59,7 @@ final class PartitionInventory {
     private final Path root;
     private final Path file;
     private final Map<TopicPartition, Entry> logs = new HashMap<>();
+    private final Set<TopicPartition> shortened = new HashSet<>();
     private boolean samePageCache;
     private boolean outdated;
     private int obsoleteLines;
@@ -83,10 +89,23 @@ final class PartitionInventory {
             if (partition != null && topicId != null) {
                 inventory.logs.put(partition, new Entry(topicId, Integer.parseInt(fields.group(3))));
             }
+            TopicPartition marked = line.endsWith(SHORTENED)
+                    ? TopicPartition.parse(line.substring(0, line.length() - SHORTENED.length()))
+                    : null;
+            if (marked != null) {
+                inventory.shortened.add(marked);
+            }
         }
         inventory.samePageCache = !lines.isEmpty() && lines.get(0).equals(disk.pageCacheId());
         inventory.outdated = !inventory.samePageCache || lines.size() != inventory.logs.size() + 1;
         return inventory;
+    }
+
+    /** Durably makes the next start report the log as missing. The directory must be locked, and not open. */
+    static void markShortened(Disk disk, Path root, TopicPartition partition) throws IOException {
+        Path file = root.resolve(FILE);
+        String text = disk.exists(file) ? new String(disk.readAll(file), StandardCharsets.UTF_8) : "";
+        disk.replace(file, (text + "\n" + partition.directoryName() + SHORTENED).getBytes(StandardCharsets.UTF_8));
     }
 
     /**
@@ -99,8 +118,14 @@ final class PartitionInventory {
         Set<TopicPartition> expected = new TreeSet<>(Comparator.comparing(TopicPartition::directoryName));
         expected.addAll(logs.keySet());
         expected.addAll(recoveryPoints.aboveZero());
+        expected.addAll(shortened);
         List<MissingLog> missing = new ArrayList<>();
         for (TopicPartition partition : expected) {
+            if (shortened.contains(partition)) {
+                missing.add(new MissingLog(partition, topicId(partition)));
+                outdated = true;
+                continue;
+            }
             // A crash can leave a directory without segments, if all of its records lay below the log start offset.
             long explained = logStarts.get(partition);
             try {

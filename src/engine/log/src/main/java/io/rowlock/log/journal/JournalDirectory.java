@@ -112,10 +112,21 @@ public final class JournalDirectory implements Closeable {
         if (recorded != null && link.equals(readLink(disk, Path.of(recorded)))) {
             return Path.of(recorded);
         }
-        throw new JournalDirectoryException("The data directory " + root + " was not shut down cleanly, and its journal"
-                + (recorded == null ? "" : " in " + recorded) + " is missing or from another start."
-                + " Mount the journal's volume, and set rowlock.log.journal-dir to it. If the volume is lost, delete "
-                + LINK + " and meta.properties in the data directory. The replicas then leave the ISR and catch up.");
+        throw new JournalDirectoryException(
+                "The data directory " + root + " was not shut down cleanly, and its journal"
+                        + (recorded == null ? "" : " in " + recorded) + " is missing or from another start."
+                        + " Mount the journal's volume, and set rowlock.log.journal-dir to it. If the volume is lost, run rowlock check --repair --discard-journal on the data directory.");
+    }
+
+    /** Durably removes the journal of the locked data directory {@code root} without a replay. A separate directory is only unlinked. */
+    public static void discard(Disk disk, Path root) throws IOException {
+        Path own = root.resolve(DEFAULT_NAME);
+        for (Path file : JournalReader.list(disk, own)) {
+            disk.deleteIfExists(file);
+            disk.syncDirectory(own);
+        }
+        disk.deleteIfExists(root.resolve(LINK));
+        disk.syncDirectory(root);
     }
 
     private static @Nullable List<String> readLink(Disk disk, Path directory) throws IOException {

@@ -19,9 +19,7 @@ public final class SegmentGaps {
     /** The largest relative offset of a segment, less room for the offsets of the batch behind the hole. */
     private static final long HOLE_WIDTH_MIN = Integer.MAX_VALUE - (1L << 27);
 
-    public static final String FIRST_SEGMENTS_REMEDY =
-            "restore them, or move the partition's directory away if another replica is in sync."
-                    + " To continue without their records, see docs/manage/troubleshooting.md#files-are-missing-or-damaged";
+    public static final String FIRST_SEGMENTS_REMEDY = "restore them, or see " + CorruptLogException.GUIDE;
 
     private SegmentGaps() {}
 

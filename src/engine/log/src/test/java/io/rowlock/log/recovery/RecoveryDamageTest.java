@@ -146,14 +146,14 @@ class RecoveryDamageTest {
     }
 
     @Test
-    void anOperatorCanTruncateACorruptLogAsAdvised() throws IOException {
+    void aCorruptLogOpensOnceItIsTruncated() throws IOException {
         SimDisk disk = written();
         Path file = LogFiles.log(DIRECTORY, 10);
         disk.flipBit(file, BATCH + 100, 3);
         LogOpenContext opening = new LogOpenContext(false, 0, 0, (point, start) -> {});
         assertThatThrownBy(() -> open(disk, opening)).isInstanceOfSatisfying(CorruptLogException.class, e -> {
             assertThat(e).hasMessageContaining(file + " is corrupt at position " + BATCH);
-            assertThat(e.advice()).contains("truncate -s " + BATCH).contains("recovery-point-offset-checkpoint");
+            assertThat(e.advice()).contains("rowlock check", CorruptLogException.GUIDE);
         });
         try (DiskFile cut = disk.openOrCreate(file)) {
             cut.truncate(BATCH);

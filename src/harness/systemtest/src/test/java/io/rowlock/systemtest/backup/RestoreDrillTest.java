@@ -1,6 +1,7 @@
 package io.rowlock.systemtest.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.process.CommandResult;
@@ -11,6 +12,9 @@ import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +22,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +34,7 @@ import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** Follows docs/manage/backup-and-restore.md#monitor-and-test-the-backup: restores a running cluster into one node with an embedded PostgreSQL, in the same bucket. */
+/** Restores a running cluster into one node with an embedded PostgreSQL. */
 @SafetyTier
 class RestoreDrillTest {
 
@@ -87,6 +93,32 @@ class RestoreDrillTest {
                             .expectSuccess()
                             .out())
                     .contains("No damage.");
+        }
+    }
+
+    @Test
+    void theDrillCommandUsesNoneOfProductionsDatabases() throws Exception {
+        Path directory = home.resolve("a drill");
+        try (RowlockProcess production = TestServers.node(home.resolve("production"), settings);
+                ServerSocket attached = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            production.start();
+            String topic = Clients.topic(production, "orders", 2, Map.of());
+            Clients.fill(production, Clients.partitions(topic, 2), RECORDS);
+            BackupWait.awaitCurrent(production.postgres());
+            String database = "jdbc:postgresql://127.0.0.1:" + attached.getLocalPort() + "/shop";
+            production.set("quarkus.datasource.jdbc.url", database);
+            List<String> command = new ArrayList<>(List.of("env", "ROWLOCK_OUTBOX_SOURCES_SHOP_URL=" + database));
+            command.addAll(production.commandLine("restore", "--from", url, "--drill", directory.toString()));
+
+            assertThat(CommandResult.of(command, "", Duration.ofMinutes(10))
+                            .expectSuccess()
+                            .out())
+                    .containsPattern(topic + " +2 +" + 2 * RECORDS + "\n")
+                    .contains("No damage.", "The drill has passed.");
+
+            attached.setSoTimeout(1);
+            assertThatThrownBy(attached::accept).isInstanceOf(SocketTimeoutException.class);
+            assertThat(directory.toFile().list()).containsExactlyInAnyOrder("drill.lock", "node.log");
         }
     }
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.OutputOnFailure;
-import io.rowlock.systemtest.PageRun;
 import io.rowlock.systemtest.Rights;
 import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.CommandResult;
@@ -188,13 +187,15 @@ class TwoDisastersTest {
         assertThat(book(100, 180)).isEqualTo(80);
     }
 
-    private void lowerThePositionsOfAnUnattachedDatabase() throws IOException, SQLException {
+    private void lowerThePositionsOfAnUnattachedDatabase() throws SQLException {
         OutboxDatabase other = OutboxDatabase.create(postgres.access(), "other");
         other.run(
                 "SELECT rowlock.consume('g', 'payments', 0, 149), rowlock.consume('g', 'jobs', 0, 4), rowlock.consume('g', 'late', 0, 9)");
-        String page = Files.readString(ProjectLayout.root().resolve("docs/manage/backup-and-restore.md"));
-        OutboxDatabase.run(other.owner(), query(restored, PageRun.code(page, "sql")));
-        assertThat(other.query(POSITION + " ORDER BY topic")).containsExactly("5", "0", "100");
+        // The positions are older than the restore, except for that of a consumer which has read the restored cluster.
+        other.own("UPDATE rowlock.consumer_position SET updated_at = now() - interval '1 day'");
+        other.run("SELECT rowlock.consume('started', 'payments', 0, 169)");
+        assertThat(other.movePositions(restored, "--yes").err()).contains("changed since and not lowered: 1 position");
+        assertThat(other.query(POSITION + " ORDER BY group_id, topic")).containsExactly("5", "0", "100", "170");
     }
 
     private void theDoctorListsTheLoss() throws IOException {

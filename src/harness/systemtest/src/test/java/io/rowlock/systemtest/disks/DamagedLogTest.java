@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutputOnFailure;
-import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.io.IOException;
@@ -17,9 +17,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -35,7 +39,7 @@ class DamagedLogTest {
     private static final int BATCHES = 3;
 
     /** Has no journal, because its replay could repair the damaged batch. */
-    private static final ServerProcess server =
+    private static final RowlockProcess server =
             TestServers.node("damaged", Map.of("rowlock.log.journal-size", "0"), "-Xmx768m");
 
     @RegisterExtension
@@ -61,14 +65,33 @@ class DamagedLogTest {
         assertThat(send(topic, 1, "served", 60_000)).isEqualTo(BATCHES);
         assertThat(server.output())
                 .contains(log + " is corrupt at position " + batch)
-                .contains("truncate -s " + batch);
+                .contains("rowlock check");
 
         server.stop();
-        try (FileChannel file = FileChannel.open(log, StandardOpenOption.WRITE)) {
-            file.truncate(batch);
-        }
-        resetRecoveryPoint(topic);
+        String directory = server.dataDirectory().toString();
+        assertThat(server.run(
+                                "check",
+                                directory,
+                                "--repair",
+                                "--truncate",
+                                "--topic",
+                                topic,
+                                "--partition",
+                                "0",
+                                "--yes")
+                        .expectSuccess()
+                        .out())
+                .contains("at offset 1. It loses the offsets 1 to 2");
         server.start();
+        assertThatThrownBy(() -> send(topic, 0, "refused", 1_000))
+                .as("the replica has left the ISR")
+                .hasMessageContaining("refused");
+        try (Admin admin = Clients.admin(server)) {
+            assertThat(Clients.get(admin.electLeaders(ElectionType.UNCLEAN, Set.of(new TopicPartition(topic, 0)))
+                                    .partitions())
+                            .values())
+                    .containsExactly(Optional.empty());
+        }
         assertThat(send(topic, 0, "again", 60_000)).isEqualTo(1);
         assertThat(values(new TopicPartition(topic, 0))).containsExactly("value-0", "again");
         assertThat(values(new TopicPartition(topic, 1))).containsExactly("value-0", "value-1", "value-2", "served");

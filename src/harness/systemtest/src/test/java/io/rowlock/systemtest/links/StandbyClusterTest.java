@@ -165,6 +165,15 @@ class StandbyClusterTest {
         assertThat(query(standby, block("Fail over", "sql", 0))).containsExactly(ORDERS, ORDERS);
         assertThat(records(standby)).isEqualTo(copied);
         assertThat(write(standby)).isEqualTo(firstLost + 1);
+
+        OutboxDatabase shop = OutboxDatabase.create(standby.postgres(), "shop");
+        shop.run(
+                "SELECT rowlock.consume('g', 'orders', 0, 999), rowlock.consume('g', 'orders', 1, 2), rowlock.consume('g', 'orders', 5, 2)");
+        assertThat(shop.movePositions(standby, "--yes").err())
+                .contains("is lowered from 1000", "rowlock.reset_position");
+        assertThat(shop.query(
+                        "SELECT next_offset FROM rowlock.v_positions WHERE topic_id IS NOT NULL ORDER BY partition"))
+                .containsExactly(Long.toString(firstLost), "3", "0");
         return tail;
     }
 

@@ -8,27 +8,25 @@ import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.RegistryHttp;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.RowlockCluster;
+import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.RequiredTool;
 import io.rowlock.testkit.tier.LongTier;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs real registry clients, which write through one node and read through another, and the guide's import. */
+/** Runs real registry clients, which write through one node and read through another, and the import. */
 @Proves(
         client = "confluent-kafka's schema registry client",
         version = "2.14.0",
@@ -123,11 +121,8 @@ class SchemaRegistryTest {
         assertThat(responses).allMatch(response -> response.startsWith("200")).doesNotHaveDuplicates();
     }
 
-    /** The registry is its own source: the test exports it, deletes everything, and imports it again. */
     @Test
-    void theGuidesImportRetainsEverything(@TempDir Path directory) throws IOException {
-        RequiredTool.isThere(
-                RequiredTool.isOnPath("jq") && RequiredTool.isOnPath("curl"), "jq and curl", "Debian: jq, curl");
+    void theImportRetainsEverything() {
         assertThat(List.of(
                         first.register("a%2Fb%20c", "int"),
                         first.register("a%2Fb%20c", "long"),
@@ -136,38 +131,18 @@ class SchemaRegistryTest {
                         first.send("DELETE", "/subjects/gone", ""),
                         first.send("PUT", "/config/a%2Fb%20c", "{'compatibility':'FULL'}")))
                 .allMatch(response -> response.startsWith("200"));
-        String before = second.get("/schemas?deleted=true");
-        List<String> scripts = Pattern.compile("(?ms)^```bash\n(.*?)^```$")
-                .matcher(Files.readString(ProjectLayout.root().resolve("docs/deploy/migrating-from-kafka.md")))
-                .results()
-                .map(block -> block.group(1))
-                .toList();
-        assertThat(scripts).hasSize(2);
+        try (RowlockProcess node = TestServers.node("schema-import", Map.of())) {
+            node.start();
+            RegistryHttp target = new RegistryHttp(node, null);
+            target.awaitServing();
 
-        bash(directory, scripts.get(0));
-        bash(directory, """
-                for query in '' '?permanent=true'; do
-                  for subject in $(jq -rs 'reverse[].subject | @uri' schemas.jsonl); do curl -X DELETE "$SOURCE/subjects/$subject$query"; done
-                done""");
-        assertThat(second.get("/subjects?deleted=true")).isEqualTo("200 []");
-        bash(directory, scripts.get(1));
+            node.run("schema", "import", first.url(), "--registry-url", target.url(), "-b", node.bootstrap(), "--yes")
+                    .expectSuccess();
 
-        assertThat(first.get("/schemas?deleted=true")).isEqualTo(before);
-        assertThat(first.get("/config/a%2Fb%20c")).contains("FULL");
-        assertThat(first.get("/mode")).contains("READWRITE");
-    }
-
-    private void bash(Path directory, String script) {
-        CommandResult.of(
-                        List.of(
-                                "env",
-                                "--chdir=" + directory,
-                                "SOURCE=" + first.url(),
-                                "TARGET=" + second.url(),
-                                "bash",
-                                "-c",
-                                script),
-                        "")
-                .expectSuccess();
+            assertThat(target.get("/schemas?deleted=true")).isEqualTo(first.get("/schemas?deleted=true"));
+            assertThat(target.get("/subjects")).isEqualTo(first.get("/subjects"));
+            assertThat(target.get("/config/a%2Fb%20c")).contains("FULL");
+            assertThat(target.get("/mode")).contains("READWRITE");
+        }
     }
 }

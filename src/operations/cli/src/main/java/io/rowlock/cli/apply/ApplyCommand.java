@@ -51,7 +51,9 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
     @Parameters(paramLabel = "PATH", description = "Further paths, as after -f *.yaml.")
     List<String> furtherSources = new ArrayList<>();
 
-    @Option(names = "--check", description = "Only print the plan. Exits with 5 if the cluster differs.")
+    @Option(
+            names = {"--check", "--dry-run"},
+            description = "Only print the plan. Exits with 5 if the cluster differs.")
     boolean onlyChecks;
 
     @Option(names = "--owner", paramLabel = "NAME", description = "Who declares these objects. Default: default.")

@@ -15,8 +15,8 @@ import io.rowlock.admin.Topics;
 import io.rowlock.admin.Units;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.settings.ConfigOptions;
-import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
@@ -230,12 +230,14 @@ public final class ClusterCommand extends ClientCommand {
     }
 
     @Command(name = "cancel-moves", description = "Cancel all running reassignments, and remove the throttle.")
-    int cancelMoves(@Mixin Confirmation confirmation) {
+    int cancelMoves(@Mixin Preview preview) {
         return run(session -> {
             Reassignments reassignments = new Reassignments(session);
             Set<TopicPartition> partitions = reassignments.list().keySet();
             String moves = Output.count(partitions.size(), "move");
-            confirmation.require(terminal, "Cancel " + moves + ", and remove the throttle?");
+            if (!preview.proceeds(terminal, "Cancel " + moves + ", and remove the throttle?")) {
+                return;
+            }
             reassignments.cancel(partitions);
             reassignments.throttle(Long.MAX_VALUE);
             output().done(new Row().with("cancelled", partitions.size()), "Cancelled " + moves + ".");
@@ -251,15 +253,17 @@ public final class ClusterCommand extends ClientCommand {
     int electUnclean(
             @Parameters(paramLabel = "TOPIC", arity = "0..*", description = "Default: all topics.") @Nullable
                     List<String> topics,
-            @Mixin Confirmation confirmation) {
+            @Mixin Preview preview) {
         return run(session -> {
             List<TopicPartition> partitions = UncleanElection.candidates(session, topics == null ? List.of() : topics);
             String count = Output.count(partitions.size(), "partition");
             if (!partitions.isEmpty()) {
-                confirmation.require(
+                if (!preview.proceeds(
                         terminal,
                         "Elect leaders for " + count + ", such as " + partitions.get(0)
-                                + ", and give up the records that they and the bucket lack?");
+                                + ", and give up the records that they and the bucket lack?")) {
+                    return;
+                }
                 UncleanElection.run(session, partitions);
             }
             output().done(new Row().with("elected", partitions.size()), "Elected leaders for " + count + ".");
@@ -302,10 +306,12 @@ public final class ClusterCommand extends ClientCommand {
             @Parameters(index = "1", paramLabel = "PARTITION", description = "The partition.") int partition,
             @Parameters(index = "2", paramLabel = "FIRST", description = "The first offset.") long first,
             @Parameters(index = "3", paramLabel = "LAST", description = "The last offset.") long last,
-            @Mixin Confirmation confirmation) {
+            @Mixin Preview preview) {
         return run(session -> {
             String range = "offsets " + first + " to " + last + " of partition " + topic + "-" + partition;
-            confirmation.require(terminal, "Lose the damaged records among the " + range + " for good?");
+            if (!preview.proceeds(terminal, "Lose the damaged records among the " + range + " for good?")) {
+                return;
+            }
             List<Integer> nodes = DamagedRecords.drop(
                     session,
                     new DropDamagedRequest()
@@ -324,8 +330,7 @@ public final class ClusterCommand extends ClientCommand {
     }
 
     @Command(description = "Remove a drained and stopped node from the cluster.")
-    int unregister(
-            @Parameters(paramLabel = "NODE", description = "A node id.") int node, @Mixin Confirmation confirmation) {
+    int unregister(@Parameters(paramLabel = "NODE", description = "A node id.") int node, @Mixin Preview preview) {
         return run(session -> {
             long replicas = Topics.flatten(Topics.all(session)).stream()
                     .filter(each -> each.replicas().contains(node))
@@ -334,7 +339,9 @@ public final class ClusterCommand extends ClientCommand {
                 throw CommandException.failed("Node " + node + " has " + Output.count(replicas, "replica")
                         + ": run rowlock cluster drain " + node + " first.");
             }
-            confirmation.require(terminal, "Unregister node " + node + "?");
+            if (!preview.proceeds(terminal, "Unregister node " + node + "?")) {
+                return;
+            }
             session.execute(
                     new UnregisterBrokerRequest().setBrokerId(node),
                     UnregisterBrokerResponse.class,
@@ -345,9 +352,11 @@ public final class ClusterCommand extends ClientCommand {
     }
 
     @Command(name = "rotate-secret", description = "Replace the secret with which the nodes authenticate each other.")
-    int rotateSecret(@Mixin Confirmation confirmation) {
+    int rotateSecret(@Mixin Preview preview) {
         return run(session -> {
-            confirmation.require(terminal, "Rotate the cluster secret, and end all console sessions?");
+            if (!preview.proceeds(terminal, "Rotate the cluster secret, and end all console sessions?")) {
+                return;
+            }
             Instant rotatedAt = SecretRotation.run(session);
             List<Integer> down = session.cluster().nodes().values().stream()
                     .filter(node -> !node.up())

@@ -11,6 +11,7 @@ import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.settings.ConfigOptions;
 import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code rowlock group}. */
 @RegisterForReflection
 @Command(name = "group", description = "List, describe, configure and delete groups, and reset their offsets.")
-public final class GroupCommand extends ClientCommand {
+public class GroupCommand extends ClientCommand {
 
     public GroupCommand(Terminal terminal) {
         super(terminal);
@@ -107,12 +108,17 @@ public final class GroupCommand extends ClientCommand {
     }
 
     @Command(description = "Delete a group without members, and its offsets.")
-    int delete(
-            @Parameters(paramLabel = "GROUP", description = "The group.") String id, @Mixin Confirmation confirmation) {
+    int delete(@Parameters(paramLabel = "GROUP", description = "The group.") String id, @Mixin Preview preview) {
         return run(session -> {
             GroupAdmin group = new GroupAdmin(session, id);
-            group.requireNoMembers(group.require().type());
-            confirmation.require(terminal, "Delete the group " + id + " with its offsets?");
+            GroupAdmin.Listed listed = group.require();
+            group.requireNoMembers(listed.type());
+            List<Row> offsets = GroupDescription.read(session, listed).partitions(Map.of()).stream()
+                    .map(each -> row(each.id()).with("offset", each.offset()))
+                    .toList();
+            if (!preview.proceeds(terminal, offsets, "Delete the group " + id + " with its offsets?")) {
+                return;
+            }
             group.delete();
             output().done(new Row().with("group", id), "Deleted the group " + id + ".");
         });

@@ -4,8 +4,8 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Links;
 import io.rowlock.cli.session.ClientCommand;
-import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.protocol.ErrorCode;
@@ -158,8 +158,10 @@ public final class LinkCommand extends ClientCommand {
     int promote(@Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin PromotionOptions promotion) {
         return run(session -> {
             Duration limit = promotion.limit();
-            promotion.confirm(
-                    Links.describe(session, name), terminal, "Stop copying for good, and make the topics writable?");
+            if (!promotion.proceeds(
+                    Links.describe(session, name), terminal, "Stop copying for good, and make the topics writable?")) {
+                return;
+            }
             note(Links.promote(session, name, promotion.topics, limit, new WaitingNotes(terminal)));
             DescribedLink link = Links.describe(session, name);
             List<DescribedTopic> topics = promotion.selectedIn(link);
@@ -178,10 +180,12 @@ public final class LinkCommand extends ClientCommand {
     int failover(@Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin PromotionOptions promotion) {
         return run(session -> {
             Duration limit = promotion.limit();
-            promotion.confirm(
+            if (!promotion.proceeds(
                     Links.describe(session, name),
                     terminal,
-                    "Give up all records that are not copied yet, abort open transactions, and make the topics writable?");
+                    "Give up all records that are not copied yet, abort open transactions, and make the topics writable?")) {
+                return;
+            }
             note(Links.failOver(session, name, promotion.topics, limit, new WaitingNotes(terminal)));
             DescribedLink link = Links.describe(session, name);
             List<DescribedTopic> topics = promotion.selectedIn(link);
@@ -199,10 +203,12 @@ public final class LinkCommand extends ClientCommand {
     }
 
     @Command(description = "Delete a link whose topics are promoted or deleted. Promoted topics stay.")
-    int delete(@Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin Confirmation confirmation) {
+    int delete(@Parameters(paramLabel = "NAME", description = NAME) String name, @Mixin Preview preview) {
         return run(session -> {
             Links.describe(session, name);
-            confirmation.require(terminal, "Delete the link " + name + ", and stop copying group offsets?");
+            if (!preview.proceeds(terminal, "Delete the link " + name + ", and stop copying group offsets?")) {
+                return;
+            }
             Links.delete(session, name);
             done(name, "Deleted the link " + name + ".");
         });

@@ -3,7 +3,7 @@ package io.rowlock.cli.link;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Units;
-import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedLink;
 import io.rowlock.protocol.message.DescribeLinksResponse.DescribedTopic;
@@ -30,7 +30,7 @@ final class PromotionOptions {
     String wait = "5m";
 
     @Mixin
-    Confirmation confirmation = new Confirmation();
+    Preview preview = new Preview();
 
     Duration limit() {
         Duration limit = Units.duration(wait);
@@ -54,14 +54,12 @@ final class PromotionOptions {
                 .toList();
     }
 
-    /** Shows the selected topics with their lag, and returns only if the user agrees. */
-    void confirm(DescribedLink link, Terminal terminal, String question) {
+    /** Shows the selected topics with their lag. Returns only if the user agrees, and false in a dry run. */
+    boolean proceeds(DescribedLink link, Terminal terminal, String question) {
         List<DescribedTopic> selected = selectedIn(link);
-        if (selected.isEmpty()) {
-            confirmation.require(terminal, "The link has no topics yet. " + question);
-        } else {
-            confirmation.require(
-                    terminal, selected.stream().map(LinkRows::topic).toList(), question);
-        }
+        return preview.proceeds(
+                terminal,
+                selected.stream().map(LinkRows::topic).toList(),
+                selected.isEmpty() ? "The link has no topics yet. " + question : question);
     }
 }

@@ -3,7 +3,6 @@ package io.rowlock.cli.records;
 import io.rowlock.admin.AdminErrors;
 import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
-import io.rowlock.client.IncomingRecord;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -13,11 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Hands a consumer's batches to the command's thread. The next batch arrives only on request, so slow output limits the fetching. */
-final class BatchQueue implements Flow.Subscriber<List<IncomingRecord>> {
+final class BatchQueue<T> implements Flow.Subscriber<List<T>> {
 
     private static final long POLL_MILLIS = 50;
 
-    private final BlockingQueue<List<IncomingRecord>> batches = new LinkedBlockingQueue<>();
+    private final BlockingQueue<List<T>> batches = new LinkedBlockingQueue<>();
     private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
     private volatile @Nullable Throwable failure;
 
@@ -27,9 +26,9 @@ final class BatchQueue implements Flow.Subscriber<List<IncomingRecord>> {
     }
 
     /** Returns an empty list if no batch arrives soon. */
-    List<IncomingRecord> poll() {
+    List<T> poll() {
         try {
-            List<IncomingRecord> batch = batches.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            List<T> batch = batches.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             Throwable failed = failure;
             if (batch == null && failed != null) {
                 throw AdminErrors.of(failed, "consume");
@@ -50,7 +49,7 @@ final class BatchQueue implements Flow.Subscriber<List<IncomingRecord>> {
     }
 
     @Override
-    public void onNext(List<IncomingRecord> batch) {
+    public void onNext(List<T> batch) {
         batches.add(batch);
     }
 

@@ -22,6 +22,9 @@ import io.rowlock.client.OffsetReset;
 import io.rowlock.client.StartOffset;
 import io.rowlock.client.Subscription;
 import io.rowlock.client.TopicPartition;
+import io.rowlock.client.share.AcquiredRecord;
+import io.rowlock.client.share.ShareConsumer;
+import io.rowlock.client.share.ShareConsumerConfig;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -43,6 +46,7 @@ import picocli.CommandLine.Parameters;
 public final class ConsumeCommand extends ClientCommand implements Callable<Integer> {
 
     private static final int BATCH_RECORDS_MAX = 10_000;
+    private static final int QUEUE_RECORDS_MAX = 100;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     @Parameters(paramLabel = "TOPIC", description = "The topic.")
@@ -68,6 +72,13 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             description = "Join this group, start at its offsets, and commit the printed records.")
     @Nullable
     String group;
+
+    @Option(
+            names = "--queue",
+            paramLabel = "GROUP",
+            description = "Join this share group, and accept the printed records.")
+    @Nullable
+    String shareGroup;
 
     @Option(
             names = {"-e", "--exit"},
@@ -113,10 +124,14 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         RecordFormat pattern = new RecordFormat(Objects.requireNonNullElse(format, "%s\\n"), terminal.isInteractive());
         Function<IncomingRecord, PrintedRecord> decoder = decoder(session.connection());
         List<Topics.Partition> partitions = Topics.select(topic, Topics.of(session, topic), indexes);
+        if (shareGroup != null) {
+            work(session, shareGroup, start, batch -> print(batch, decoder, pattern));
+            return;
+        }
         Map<TopicPartition, Long> ends = exitAtEnd ? Position.LATEST.resolve(session, partitions) : Map.of();
         Consumer consumer = open(session, start, partitions);
         try (ClientWarnings warnings = ClientWarnings.printTo(terminal)) {
-            BatchQueue queue = new BatchQueue();
+            BatchQueue<IncomingRecord> queue = new BatchQueue<>();
             consumer.batches(BATCH_RECORDS_MAX).subscribe(queue);
             queue.request();
             long left = recordsMax;
@@ -138,7 +153,51 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         }
     }
 
+    private void work(
+            ClientSession session,
+            String id,
+            Position start,
+            java.util.function.Consumer<List<IncomingRecord>> printer) {
+        int held = (int) Math.min(recordsMax, QUEUE_RECORDS_MAX);
+        ShareConsumer worker = session.client()
+                .shareConsumer(
+                        ShareConsumerConfig.inGroup(id)
+                                .withAcquiredMax(held)
+                                .withIsolationLevel(
+                                        readCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED)
+                                .withAutoOffsetReset(
+                                        start.equals(Position.LATEST) ? OffsetReset.LATEST : OffsetReset.EARLIEST),
+                        List.of(topic));
+        try (ClientWarnings warnings = ClientWarnings.printTo(terminal)) {
+            BatchQueue<AcquiredRecord> queue = new BatchQueue<>();
+            worker.batches(held).subscribe(queue);
+            queue.request();
+            for (long left = recordsMax; left > 0; ) {
+                List<AcquiredRecord> all = queue.poll();
+                List<AcquiredRecord> batch = all.stream().limit(left).toList();
+                printer.accept(batch.stream().map(AcquiredRecord::record).toList());
+                all.stream()
+                        .map(each ->
+                                (batch.contains(each) ? each.accept() : each.release()).subscribeAsCompletionStage())
+                        .toList()
+                        .forEach(result -> AdminSession.await(result, "acknowledge a record"));
+                left -= batch.size();
+                if (!batch.isEmpty() && left > 0) {
+                    queue.request();
+                }
+            }
+        } finally {
+            AdminSession.await(worker.close(Duration.ZERO), "close the consumer");
+        }
+    }
+
     private void checkOptions(Position start) {
+        boolean isAtAnEnd = start.equals(Position.EARLIEST) || start.equals(Position.LATEST);
+        if (shareGroup != null
+                && (shareGroup.isEmpty() || group != null || indexes != null || exitAtEnd || !isAtAnEnd)) {
+            throw CommandException.usage(
+                    "--queue needs a name, and starts at earliest or latest. It takes none of --group, --partition and --exit.");
+        }
         if (recordsMax < 1) {
             throw CommandException.usage("--max-records is " + recordsMax + ": write a number of 1 or more.");
         }
@@ -151,7 +210,7 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         if (group != null && (group.isEmpty() || indexes != null)) {
             throw CommandException.usage("--group needs a name, and cannot be combined with --partition.");
         }
-        if (group != null && !start.equals(Position.EARLIEST) && !start.equals(Position.LATEST)) {
+        if (group != null && !isAtAnEnd) {
             throw CommandException.usage(
                     "With --group, --from is earliest or latest. For another start, use rowlock group reset-offsets.");
         }

@@ -118,7 +118,7 @@ public final class KeyDeletion {
         Map<Integer, Long> found = new TreeMap<>();
         long nextReport = System.nanoTime() + REPORT_INTERVAL.toNanos();
         try (ClientWarnings warnings = ClientWarnings.printTo(terminal)) {
-            BatchQueue queue = new BatchQueue();
+            BatchQueue<IncomingRecord> queue = new BatchQueue<>();
             consumer.batches(BATCH_RECORDS_MAX).subscribe(queue);
             queue.request();
             while (true) {

@@ -204,11 +204,11 @@ public final class Registry {
         }
     }
 
-    private static String path(String subject) {
+    static String path(String subject) {
         return "/subjects/" + segment(subject);
     }
 
-    private static String configPath(String subject) {
+    static String configPath(String subject) {
         return "/config/" + segment(subject);
     }
 

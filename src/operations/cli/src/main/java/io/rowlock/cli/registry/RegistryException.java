@@ -27,6 +27,10 @@ final class RegistryException extends Exception {
         return code;
     }
 
+    boolean isNotFound() {
+        return status == 404;
+    }
+
     boolean isRetriable() {
         return status == 429 || status >= 500;
     }

@@ -29,6 +29,8 @@ final class RegistryHttp {
     private static final Duration RETRY_PAUSE = Duration.ofMillis(250);
 
     private final JsonProvider json = JsonProvider.provider();
+    private final String urlOption;
+    private final String trustOption;
     private final String url;
     private final @Nullable String authorization;
     private final @Nullable SSLSocketFactory tls;
@@ -37,6 +39,13 @@ final class RegistryHttp {
     private Duration pause = RETRY_PAUSE;
 
     RegistryHttp(Connection connection) {
+        this(connection, "--registry-url", "--tls-ca");
+    }
+
+    /** Messages name the two options that set the URL and the trusted certificates. */
+    RegistryHttp(Connection connection, String urlOption, String trustOption) {
+        this.urlOption = urlOption;
+        this.trustOption = trustOption;
         url = RegistryEndpoint.url(connection);
         authorization = RegistryEndpoint.authorization(connection.properties());
         tls = url.startsWith("https:") ? RegistryEndpoint.tlsSockets(connection.properties()) : null;
@@ -66,8 +75,8 @@ final class RegistryHttp {
                 if (!hasResponded || System.nanoTime() - deadline > 0) {
                     throw new CommandException(
                             e instanceof SSLException ? Reason.DENIED : Reason.UNAVAILABLE,
-                            "Cannot use the schema registry at " + url + ": " + e + ". Check --registry-url"
-                                    + (url.startsWith("https:") ? " and --tls-ca." : "."),
+                            "Cannot use the schema registry at " + url + ": " + e + ". Check " + urlOption
+                                    + (url.startsWith("https:") ? " and " + trustOption + "." : "."),
                             e);
                 }
             }
@@ -104,7 +113,7 @@ final class RegistryHttp {
             throw new CommandException(
                     status >= 500 ? Reason.UNAVAILABLE : Reason.FAILED,
                     "The response of " + url + " has status " + status + ", and is not from a schema registry."
-                            + " Check --registry-url: a node's ends with /registry.",
+                            + " Check " + urlOption + ": a node's ends with /registry.",
                     notTheRegistrysJson);
         }
     }

@@ -5,12 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.registry.Registry;
+import io.rowlock.cli.registry.SchemaImport;
 import io.rowlock.cli.registry.SchemaSource;
 import io.rowlock.cli.session.ClientCommand;
+import io.rowlock.cli.session.Connection;
+import io.rowlock.cli.session.ConnectionOptions;
 import io.rowlock.cli.terminal.Escapes;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +28,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code rowlock schema}. */
 @RegisterForReflection
-@Command(name = "schema", description = "List, show, register and check schemas.")
+@Command(name = "schema", description = "List, show, register, check and import schemas.")
 public final class SchemaCommand extends ClientCommand {
 
     public SchemaCommand(Terminal terminal) {
@@ -120,6 +127,32 @@ public final class SchemaCommand extends ClientCommand {
             if (!problems.isEmpty()) {
                 problems.forEach(terminal::note);
                 throw CommandException.failed("The registry would reject this schema.");
+            }
+        });
+    }
+
+    @Command(name = "import", description = "Copy another registry's schemas with their ids, versions and configs.")
+    int importAll(
+            @Parameters(paramLabel = "SOURCE_URL", description = "The other registry, which is only read.") String url,
+            @Option(
+                            names = "--source-config",
+                            paramLabel = "FILE",
+                            description =
+                                    "A properties file with its basic.auth.user.info or bearer.auth.token, and its ssl.truststore settings.")
+                    @Nullable
+                    Path config,
+            @Mixin Preview preview) {
+        return exitCode(() -> {
+            Connection target = connection();
+            Map<String, String> source = new HashMap<>(
+                    config == null ? Map.of() : Connection.checked(() -> ConnectionOptions.read(config, terminal)));
+            source.put(Connection.REGISTRY_URL, Connection.checked(() -> Connection.registryUrl(url)));
+            SchemaImport schemas = new SchemaImport(new Connection(source, target.timeout()), target, terminal::note);
+            Row counts = schemas.plan();
+            if (preview.proceeds(
+                    terminal, List.of(counts), "Import these schemas, and replace their subjects' configs?")) {
+                schemas.apply();
+                output().done(counts, "Imported the schemas. Change schema.registry.url in the clients.");
             }
         });
     }

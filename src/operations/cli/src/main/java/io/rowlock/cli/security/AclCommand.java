@@ -5,8 +5,8 @@ import io.rowlock.admin.AclBinding;
 import io.rowlock.admin.Acls;
 import io.rowlock.admin.CommandException;
 import io.rowlock.cli.session.ClientCommand;
-import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class AclCommand extends ClientCommand {
     }
 
     @Command(description = "Delete the ACLs that 'list' shows for the same options.")
-    int delete(@Mixin AclOptions options, @Mixin Confirmation confirmation) {
+    int delete(@Mixin AclOptions options, @Mixin Preview preview) {
         return run(session -> {
             if (!options.namesPrincipalOrResource()) {
                 throw CommandException.usage(
@@ -49,7 +49,9 @@ public final class AclCommand extends ClientCommand {
             if (acls.isEmpty()) {
                 throw CommandException.failed(NONE);
             }
-            confirmation.require(terminal, rows(acls), "Delete " + Output.count(acls.size(), "ACL") + "?");
+            if (!preview.proceeds(terminal, rows(acls), "Delete " + Output.count(acls.size(), "ACL") + "?")) {
+                return;
+            }
             Acls.delete(session, acls);
             output().table(rows(acls), NONE);
         });

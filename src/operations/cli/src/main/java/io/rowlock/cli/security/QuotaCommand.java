@@ -5,8 +5,8 @@ import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Quotas;
 import io.rowlock.admin.Units;
 import io.rowlock.cli.session.ClientCommand;
-import io.rowlock.cli.terminal.Confirmation;
 import io.rowlock.cli.terminal.Output;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import java.math.BigDecimal;
@@ -105,7 +105,7 @@ public final class QuotaCommand extends ClientCommand {
             @Parameters(paramLabel = "QUOTA", arity = "0..*", description = "Default: all its quotas.") @Nullable
                     List<String> names,
             @Mixin QuotaEntityOptions selection,
-            @Mixin Confirmation confirmation) {
+            @Mixin Preview preview) {
         return run(session -> {
             List<Quotas.Part> entity = selection.entity();
             List<Quotas.Quota> quotas = Quotas.list(session, entity, true).stream()
@@ -116,7 +116,9 @@ public final class QuotaCommand extends ClientCommand {
                 throw CommandException.failed(
                         "There is no such quota, so nothing was deleted. See rowlock quota list.");
             }
-            confirmation.require(terminal, rows(quotas), "Delete " + Output.count(quotas.size(), "quota") + "?");
+            if (!preview.proceeds(terminal, rows(quotas), "Delete " + Output.count(quotas.size(), "quota") + "?")) {
+                return;
+            }
             Quotas.delete(session, entity, found);
             output().table(rows(quotas), "There are no quotas.");
         });

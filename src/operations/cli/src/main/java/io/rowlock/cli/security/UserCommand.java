@@ -6,7 +6,7 @@ import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Users;
 import io.rowlock.cli.session.ClientCommand;
-import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.protocol.ErrorCode;
@@ -64,11 +64,12 @@ public final class UserCommand extends ClientCommand {
     }
 
     @Command(description = "Delete a user. Its ACLs stay.")
-    int delete(
-            @Parameters(paramLabel = "NAME", description = "The user.") String name, @Mixin Confirmation confirmation) {
+    int delete(@Parameters(paramLabel = "NAME", description = "The user.") String name, @Mixin Preview preview) {
         return run(session -> {
             List<ScramAlgorithm> mechanisms = Users.mechanisms(session, name);
-            confirmation.require(terminal, "Delete the user " + name + "?");
+            if (!preview.proceeds(terminal, "Delete the user " + name + "?")) {
+                return;
+            }
             Users.delete(session, name, mechanisms);
             output().done(new Row().with("user", name), "Deleted the user " + name + ".");
         });

@@ -55,7 +55,7 @@ public final class Connection {
         }
     }
 
-    ClientSession open() {
+    public ClientSession open() {
         return checked(() -> new ClientSession(this, clientConfig(), SecurityProperties.parse(properties, null)));
     }
 

@@ -261,7 +261,8 @@ public final class ConnectionOptions {
                 "ScramLoginModule required username=" + quoted(name) + " password=" + quoted(password) + ";");
     }
 
-    private static Map<String, String> read(Path path, Terminal terminal) {
+    /** Reads a client's properties file. */
+    public static Map<String, String> read(Path path, Terminal terminal) {
         SettingsFile settings = SettingsFile.read(new RealDisk(), path, key -> false);
         settings.warnings().forEach(terminal::note);
         Set<String> supported = SecurityProperties.names();

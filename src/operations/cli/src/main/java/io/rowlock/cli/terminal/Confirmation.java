@@ -16,10 +16,16 @@ public final class Confirmation {
     /** Shows the planned changes on standard error, and returns only if the user agrees. */
     public void require(Terminal terminal, List<Row> changes, String question) {
         if (!yes) {
+            show(terminal, changes);
+            terminal.confirm(question);
+        }
+    }
+
+    static void show(Terminal terminal, List<Row> changes) {
+        if (!changes.isEmpty()) {
             StringBuilder table = new StringBuilder();
             Tables.table(changes, table::append);
             table.toString().lines().forEach(terminal::note);
-            terminal.confirm(question);
         }
     }
 

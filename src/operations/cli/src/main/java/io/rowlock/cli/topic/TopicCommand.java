@@ -5,6 +5,7 @@ import io.rowlock.admin.AdminSession;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.Configs;
 import io.rowlock.admin.Offsets;
+import io.rowlock.admin.Producers;
 import io.rowlock.admin.RecordDeletion;
 import io.rowlock.admin.TopicChanges;
 import io.rowlock.admin.Topics;
@@ -124,6 +125,20 @@ public final class TopicCommand extends ClientCommand {
             case DEFAULT_VALUE -> "default";
             default -> "broker";
         };
+    }
+
+    @Command(description = "Show the size of each replica, and which offsets are on disk and in the bucket.")
+    int storage(@Parameters(paramLabel = "TOPIC", description = "The topic.") String topic) {
+        return run(session -> output().table(PartitionDetails.storage(session, topic), ""));
+    }
+
+    @Command(description = "List a topic's idempotent and transactional producers.")
+    int producers(@Parameters(paramLabel = "TOPIC", description = "The topic.") String topic) {
+        return run(session -> output().table(
+                        Producers.of(session, Topics.of(session, topic)).stream()
+                                .map(PartitionDetails::row)
+                                .toList(),
+                        "The partitions with a leader know no such producer."));
     }
 
     @Command(description = "Create topics.")

@@ -2,13 +2,15 @@ package io.rowlock.cli.transaction;
 
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import io.rowlock.admin.CommandException;
+import io.rowlock.admin.Producers;
 import io.rowlock.admin.Topics;
 import io.rowlock.admin.Transactions;
 import io.rowlock.admin.Transactions.Transaction;
 import io.rowlock.cli.session.ClientCommand;
-import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
+import io.rowlock.cli.topic.PartitionDetails;
 import io.rowlock.client.TopicPartition;
 import java.time.Instant;
 import java.util.List;
@@ -86,23 +88,44 @@ public final class TransactionCommand extends ClientCommand {
     }
 
     @Command(description = "Abort an ongoing transaction, and fence its producer.")
-    int abort(
-            @Parameters(paramLabel = "ID", description = "The transactional id.") String id,
-            @Mixin Confirmation confirmation) {
+    int abort(@Parameters(paramLabel = "ID", description = "The transactional id.") String id, @Mixin Preview preview) {
         return run(session -> {
             Transaction transaction = Transactions.describe(session, id);
             if (!transaction.isOngoing()) {
                 throw CommandException.failed("The transactional id " + id
                         + " has no ongoing transaction: its state is " + transaction.state() + ".");
             }
-            confirmation.require(
+            if (!preview.proceeds(
                     terminal,
                     List.of(overview(transaction)),
-                    "Discard the records of this transaction, and fence its producer?");
+                    "Discard the records of this transaction, and fence its producer?")) {
+                return;
+            }
             Transactions.abort(session, transaction);
             output().done(
                             new Row().with("transactionalId", id),
                             "Aborted the transaction of " + id + ", and fenced its producer.");
+        });
+    }
+
+    @Command(
+            name = "abort-hanging",
+            description = "Abort a producer's open transaction in a topic, if no coordinator will end it.")
+    int abortHanging(
+            @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic.") String topic,
+            @Parameters(index = "1", paramLabel = "PRODUCER_ID", description = "As rowlock topic producers lists it.")
+                    long producerId,
+            @Mixin Preview preview) {
+        return run(session -> {
+            List<Producers.Producer> open = Producers.of(session, Topics.of(session, topic)).stream()
+                    .filter(each -> each.state().producerId() == producerId && each.hasOpenTransaction())
+                    .toList();
+            List<Row> rows = open.stream().map(PartitionDetails::row).toList();
+            if (open.isEmpty()
+                    || preview.proceeds(terminal, rows, "Discard this transaction's records in " + topic + "?")) {
+                open.forEach(each -> Producers.abort(session, each));
+                output().table(rows, "That producer has no open transaction in the partitions with a leader.");
+            }
         });
     }
 }

@@ -47,7 +47,7 @@ public final class DirectoryWarnings {
         }
         return byConsequence.entrySet().stream()
                 .map(group -> "The files of " + PartitionSummaries.ofPartitions(group.getValue()) + " are missing from "
-                        + directory.root() + ". " + group.getKey())
+                        + directory.root() + ", or a repair has shortened them. " + group.getKey())
                 .toList();
     }
 
