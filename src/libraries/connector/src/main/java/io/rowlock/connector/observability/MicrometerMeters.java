@@ -28,7 +28,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The meters of one channel in Micrometer's global registry, which Quarkus exports. Loaded only with Micrometer. Thread-safe. */
+/**
+ * The meters of one channel in Micrometer's global registry, which Quarkus exports. Loaded only with Micrometer.
+ * Thread-safe.
+ *
+ * <p>Rates, maximums and averages cover 30 s. Sizes count uncompressed keys and values. The lag is sampled every 2 s.
+ * It includes the records of open transactions, and excludes those that the channel has already polled.
+ *
+ * <p>The tag for the client id is {@code kafka-consumer-<channel>} or {@code kafka-producer-<channel>}, unless the
+ * channel sets {@code client.id}. If channels share an id, all but the first append their name.
+ */
 final class MicrometerMeters implements ClientMeters {
 
     private static final System.Logger LOG = System.getLogger(MicrometerMeters.class.getName());

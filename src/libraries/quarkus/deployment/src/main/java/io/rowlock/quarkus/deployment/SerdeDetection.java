@@ -10,7 +10,13 @@ import org.eclipse.microprofile.config.Config;
 import org.jboss.jandex.Type;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the default attributes of a channel from the signatures that use it. */
+/**
+ * Derives the default attributes of a channel from the signatures that use it.
+ *
+ * <p>An attribute such as {@code value.serializer} has priority, followed by the application's own serde for the type.
+ * Otherwise text, numbers, UUIDs and bytes get Kafka's formats, and Avro's types get the serde of Confluent or
+ * Apicurio if exactly one is present. Other classes, including {@code Boolean}, are JSON.
+ */
 final class SerdeDetection {
 
     private final SerdeFinder finder;
