@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ends this node's demotion once it has been healthy for long enough. The node keeps replicating meanwhile, so its disk is probed under
  * the real load. One check runs at a time.
+ *
+ * <p>The healthy time starts again after a restart, a failed probe, a disk that is slower than its peers' or, if that
+ * caused the demotion, a full disk. A node would otherwise rejoin the ISRs between two failures.
  */
 final class Probation {
     /** After so much healthy time, the next demotion is no longer a relapse. */
