@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Storage that survives a restart. Three small files hold what a node stores in PostgreSQL, and each is written before
  * the change is visible. Like records, they are not synced, because event loops write them.
+ *
+ * <p>The broker has no journal, because nothing would stop an older release from opening the directory without
+ * replaying it. Producer ids start at 2^32 times the number of registrations, so no process reuses the ids of an
+ * earlier one. Group members are not stored, and join again.
  */
 final class PersistentStorage implements Storage {
 
