@@ -12,7 +12,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Fuzzes the REST API, the three parsers, the checks and the decoders in a JVM with half the heap of a small node. */
+/**
+ * Fuzzes the REST API, the three parsers, the checks and the decoders in a JVM with half the heap of a small node.
+ *
+ * <p>{@code -Drowlock.schema.pairs=1000} makes the run longer.
+ */
 @SafetyTier
 class SmallHeapTest {
 

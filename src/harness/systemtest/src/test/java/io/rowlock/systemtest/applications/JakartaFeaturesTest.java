@@ -39,7 +39,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a Jakarta EE application expects of its server: its own JSON, telemetry, and clean redeployments. */
+/**
+ * What a Jakarta EE application expects of its server: its own JSON, telemetry, and clean redeployments.
+ *
+ * <p>{@code -Drowlock.redeployments=100} sets the number of redeployments, which is 20 by default.
+ */
 @LongTier
 @Timeout(1500)
 class JakartaFeaturesTest {

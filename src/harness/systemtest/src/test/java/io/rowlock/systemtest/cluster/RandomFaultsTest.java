@@ -17,6 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * and a group. See {@link FaultRound}.
  * {@code -Drowlock.systemtest.faults=PT8H} runs rounds for 8 hours instead of one round.
  * {@code -Drowlock.systemtest.seed=<number>} selects the order.
+ *
+ * <p>{@code -Drowlock.systemtest.only=<words>} selects faults by name.
  */
 @SafetyTier
 class RandomFaultsTest {

@@ -37,7 +37,12 @@ import org.apache.kafka.clients.producer.Producer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** One node runs without a restart while topics, groups, producers, connections and users come and go. Its resources must stay flat. */
+/**
+ * One node runs without a restart while topics, groups, producers, connections and users come and go. Its resources
+ * must stay flat.
+ *
+ * <p>It runs for an hour, or for the time in {@code -Drowlock.systemtest.aging=PT8H}.
+ */
 @LongTier
 class AgingTest {
 

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Tests failover during bulk changes. Node 3 is killed while node 1 creates or deletes 3,000 topics, and small requests
  * arrive on the other nodes. Every request must succeed. The test prints the times; {@code PostgresSchedulingTest} and
  * {@code LogBacklogTest} assert the order.
+ *
+ * <p>{@code -Drowlock.systemtest.kill-delay-ms} sets the time from the request to the kill.
  */
 @LongTier
 class BulkChangeTest {

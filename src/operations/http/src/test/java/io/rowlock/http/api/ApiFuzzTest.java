@@ -31,7 +31,12 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sends random and oversized requests to the API in a JVM with a small heap, also as a user without rights. */
+/**
+ * Sends random and oversized requests to the API in a JVM with a small heap, also as a user without rights.
+ *
+ * <p>{@code -Drowlock.fuzz.requests=100000} sets the number of requests, and {@code -Drowlock.fuzz.seed} the first
+ * seed.
+ */
 @SafetyTier
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
