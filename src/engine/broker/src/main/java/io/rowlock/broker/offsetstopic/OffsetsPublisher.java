@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps {@code __consumer_offsets} equal to the committed offsets, while this node leads its first partition. Each update reads the log's
  * new records, scans the store, and appends the differences. Commits take no part in it. Thread-safe.
+ *
+ * <p>The topic is compacted, and has one partition. It gets three replicas if three nodes are up, and never fewer than
+ * {@code default.replication.factor}. It includes the offsets of committed transactions, those that
+ * {@code rowlock.consume} stores in the cluster's database, and those that a link has mirrored. It does not change
+ * while PostgreSQL is down, and after a restore of PostgreSQL its offsets go back too.
  */
 public final class OffsetsPublisher {
 
