@@ -119,8 +119,9 @@ public final class RowlockContainer extends GenericContainer<RowlockContainer> {
         usesTls = true;
         withCopyToContainer(Transferable.of(certificateChain), CERTIFICATE_FILE);
         withCopyToContainer(Transferable.of(key), KEY_FILE);
-        addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_CERT", CERTIFICATE_FILE);
-        addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_KEY", KEY_FILE);
+        // Quarkus reads a number in a variable's name as a list index, so the key pair needs a word as its name.
+        addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT", CERTIFICATE_FILE);
+        addEnv("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_KEY", KEY_FILE);
         return secureListeners("TLS_CONFIGURATION_NAME", "kafka");
     }
 

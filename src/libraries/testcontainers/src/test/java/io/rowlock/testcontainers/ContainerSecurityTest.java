@@ -21,7 +21,7 @@ class ContainerSecurityTest {
                 .containsEntry("ROWLOCK_LISTENERS_EXTERNAL_PROTOCOL", "SASL_SSL")
                 .containsEntry("ROWLOCK_LISTENERS_EXTERNAL_SASL_MECHANISMS", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512")
                 .containsEntry("ROWLOCK_LISTENERS_EXTERNAL_TLS_CONFIGURATION_NAME", "kafka")
-                .containsKeys("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_CERT", "QUARKUS_TLS_KAFKA_KEY_STORE_PEM_0_KEY");
+                .containsKeys("QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_CERT", "QUARKUS_TLS_KAFKA_KEY_STORE_PEM_NODE_KEY");
     }
 
     @Test

@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Volume;
 import io.rowlock.deployment.NodeImage;
+import io.rowlock.testkit.TestCertificate;
 import io.rowlock.testkit.docker.DockerEngine;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.tier.LongTier;
@@ -70,6 +71,38 @@ class RowlockContainerTest {
             try (GenericContainer<?> reader = reader(network)) {
                 reader.start();
                 assertThat(reader.getLogs()).contains("from outside");
+            }
+        }
+    }
+
+    @Test
+    void aClientLogsInOverTls() throws Exception {
+        TestCertificate authority = TestCertificate.authority("CN=authority");
+        try (RowlockContainer rowlock = new RowlockContainer(NodeImage.NAME)) {
+            TestCertificate node = authority.issue("CN=node", "EC", Duration.ofDays(1), rowlock.getHost());
+            rowlock.withTls(node.certificatePem(), node.keyPem())
+                    .withAdministrator("admin", "the-admin-password")
+                    .start();
+            Map<String, Object> config = Map.of(
+                    "bootstrap.servers",
+                    rowlock.getBootstrapServers(),
+                    "security.protocol",
+                    rowlock.getSecurityProtocol(),
+                    "ssl.truststore.type",
+                    "PEM",
+                    "ssl.truststore.certificates",
+                    authority.certificatePem(),
+                    "sasl.mechanism",
+                    "SCRAM-SHA-512",
+                    "sasl.jaas.config",
+                    "org.apache.kafka.common.security.scram.ScramLoginModule required"
+                            + " username=\"admin\" password=\"the-admin-password\";");
+            try (KafkaProducer<String, String> producer =
+                    new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+                assertThat(producer.send(new ProducerRecord<>("secrets", "encrypted"))
+                                .get(1, TimeUnit.MINUTES)
+                                .offset())
+                        .isZero();
             }
         }
     }

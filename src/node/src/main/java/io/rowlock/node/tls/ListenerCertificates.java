@@ -58,7 +58,8 @@ public class ListenerCertificates {
         }
         throw new InvalidConfigException("Listener " + listener + " has no key for TLS: set " + tls.prefix()
                 + ".key-store.pem.0.cert and .key, or " + tls.prefix() + ".key-store.p12.path and .password, or name"
-                + " another configuration in rowlock.listeners." + listener + ".tls-configuration-name.");
+                + " another configuration in rowlock.listeners." + listener + ".tls-configuration-name."
+                + " In an environment variable, write a word in place of the 0, as in _PEM_NODE_CERT.");
     }
 
     private void schedulePoll() {
