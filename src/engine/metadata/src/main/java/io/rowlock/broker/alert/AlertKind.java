@@ -40,7 +40,7 @@ public enum AlertKind {
             "Find the cause in that node's log, or stop it. See docs/manage/troubleshooting.md#a-node-is-slow-or-keeps-restarting."),
     SUPER_USERS_ONLY(
             Severity.CRITICAL,
-            "Review the users and ACLs, and confirm them. See docs/security/secure-a-cluster.md#security-between-nodes."),
+            "Review the users and ACLs, and confirm them. See docs/security/secure-a-cluster.md#after-a-restore-of-postgresql."),
     OFFLINE_PARTITIONS(Severity.CRITICAL, "See docs/manage/troubleshooting.md#a-partition-has-no-leader."),
     OFFLINE_REPLICAS(
             Severity.CRITICAL,

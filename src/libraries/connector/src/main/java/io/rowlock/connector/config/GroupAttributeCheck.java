@@ -23,7 +23,9 @@ public final class GroupAttributeCheck {
                     "ordered\\..*", false, "a queue has no order. max.poll.records limits the messages in process"),
             new Conflict("pattern", true, "a share group subscribes by name. List the topics in topics"),
             new Conflict(
-                    "assign-seek", true, "a share group has no position to seek. Reset it with kafka-share-groups"),
+                    "assign-seek",
+                    true,
+                    "a share group has no position to seek. Reset it with rowlock group reset-offsets"),
             new Conflict(
                     "commit-strategy|checkpoint\\..*|enable\\.auto\\.commit|auto\\.commit\\.interval\\.ms",
                     false,

@@ -120,7 +120,7 @@ final class GroupSettings {
         }
         String problem = "cannot apply the settings " + wanted + " to share group " + groupId + ": " + error + ", "
                 + (message == null ? error.defaultMessage() : message)
-                + " Allow DescribeConfigs and AlterConfigs on the group, or set them with kafka-configs and remove the consumer's options";
+                + " Allow DescribeConfigs and AlterConfigs on the group, or set them with rowlock group config and remove the consumer's options";
         throw error.isRetriable() || error == ErrorCode.UNKNOWN_SERVER_ERROR
                 ? new RetriableClientException(problem, null)
                 : ApiAccess.get().refused(error, problem);
