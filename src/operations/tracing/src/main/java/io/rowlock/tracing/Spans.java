@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Records an OpenTelemetry span for each request. It is off unless the process has an SDK, such as OpenTelemetry's
- * agent. Thread-safe.
+ * agent. A span has no parent, because Kafka requests carry no trace context. Thread-safe.
  */
 public final class Spans implements RequestTrace {
     static final AttributeKey<String> LISTENER = AttributeKey.stringKey("rowlock.listener");
