@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Demotes the peers that keep registering without a controlled shutdown. The peers count, because a node may crash before it could.
- * Thread-safe and non-blocking.
+ * The counts are only in memory, so restarts of the whole cluster demote no node. Thread-safe and non-blocking.
  */
 final class RestartCounter implements MetadataCache.Listener {
     private static final System.Logger LOG = System.getLogger(RestartCounter.class.getName());

@@ -81,7 +81,10 @@ public final class LogFiles {
         return path.resolveSibling(path.getFileName() + suffix);
     }
 
-    /** The file name suffix for the log's {@code number}th deleted segment. */
+    /**
+     * The file name suffix for the log's {@code number}th deleted segment. The number is needed because each compaction
+     * replaces the first segment under the same name.
+     */
     public static String deletedSuffix(long number) {
         return "." + number + DELETED_FILE;
     }
