@@ -38,6 +38,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Produce, versions 3 to 13. Checks batches on the event loop, and passes them to the partitions' owner threads. A
  * batch that needs decompression goes through the {@link BatchValidationPool} first.
+ *
+ * <p>Unlike in Kafka, a batch in an unknown format fails only its partition, and a partition without records is
+ * rejected. An unknown codec, bytes that cannot be decompressed, trailing bytes that are too short for a batch, and a
+ * producer id without an epoch return {@code INVALID_RECORD}.
  */
 public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceResponse> {
 

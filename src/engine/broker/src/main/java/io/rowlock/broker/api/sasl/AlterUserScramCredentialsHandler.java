@@ -16,7 +16,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** AlterUserScramCredentials, version 0. The response has one result for each user. */
+/**
+ * AlterUserScramCredentials, version 0. The response has one result for each user.
+ *
+ * <p>A salted password of the wrong length returns {@code UNACCEPTABLE_CREDENTIAL}, because no login could match it.
+ * Kafka stores it.
+ */
 record AlterUserScramCredentialsHandler(MetadataStore store, MetadataUpdates updates)
         implements ApiHandler<AlterUserScramCredentialsRequest, AlterUserScramCredentialsResponse> {
 

@@ -43,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member that has been sent an assignment, but still reports no partitions, must revoke those that it loses. If it
  * keeps none, they move at once, as they always do in Kafka. Two members can then briefly own one partition.
+ *
+ * <p>Unlike in Kafka, a static classic member that rejoins without its instance id receives {@code INVALID_REQUEST},
+ * because a member id belongs to one instance id. A first JoinGroup with empty metadata receives
+ * {@code INCONSISTENT_GROUP_PROTOCOL}, because the member has no subscription.
  */
 public final class ConsumerGroup extends EpochGroup implements ClassicProtocol {
 

@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Rejects a topology that is too large, or that no set of topics can satisfy. */
+/**
+ * Rejects a topology that is too large, or that no set of topics can satisfy.
+ *
+ * <p>Two subtopologies must not have the same id or read the same topic, because each partition needs one task.
+ */
 final class TopologyValidator {
 
     /** Every write of a group contains its topology. */
