@@ -1,6 +1,5 @@
 package io.rowlock.broker.partition;
 
-import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
@@ -8,29 +7,23 @@ import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.broker.partition.isr.FollowerStates;
-import io.rowlock.broker.partition.isr.IsrChangeSender;
 import io.rowlock.broker.partition.isr.IsrState;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.transaction.OpenTransaction;
 import io.rowlock.log.AppendOrigin;
 import io.rowlock.log.StageResult;
 import io.rowlock.protocol.ErrorCode;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The leader side of a replica for one leader epoch. Accepts appends, tracks the followers, advances the high
- * watermark, and proposes ISR changes. Confined to the partition's owner.
+ * watermark, and applies the ISR changes that its {@link IsrProposer} proposes.
+ * Confined to the partition's owner.
  */
 final class LeaderRole implements Role {
-
-    /** The delay before a replica that the store rejected as ineligible is proposed for the ISR again. */
-    private static final Duration INELIGIBLE_BACKOFF = Duration.ofSeconds(1);
 
     private static final String NO_LEASE = "the node's lease has expired, so another node may be the leader";
 
@@ -43,6 +36,7 @@ final class LeaderRole implements Role {
     private final long brokerEpoch;
     private final IsrState isr;
     private final FollowerStates followers;
+    private final IsrProposer proposer;
     private final PendingDeleteRecords pendingDeletes = new PendingDeleteRecords();
     private final long sinceNanos;
 
@@ -50,18 +44,6 @@ final class LeaderRole implements Role {
     private @Nullable LeaderTransactions transactions;
 
     private long epochStartOffset;
-    private PartitionInfo assignment;
-    /** The topic's current {@code min.insync.replicas}, limited by {@link #minIsr(PartitionInfo, int)}. */
-    private int minIsr;
-    /**
-     * The minimum ISR size in the partition's metadata. The store relies on it to decide which replicas may be elected.
-     */
-    private int committedMinIsr;
-
-    /** The ELR of the partition epoch that {@link #isr} has. */
-    private List<Integer> elr;
-
-    private boolean ended;
 
     /**
      * @param appends may still hold appends from this node's previous leader epoch
@@ -89,10 +71,16 @@ final class LeaderRole implements Role {
         this.isr = new IsrState(info.partitionEpoch(), info.inSyncReplicas());
         this.sinceNanos = partition.owner().nowNanos();
         this.followers = new FollowerStates(sinceNanos);
-        this.assignment = info;
-        this.minIsr = minIsr(info, minInSyncReplicas);
-        this.committedMinIsr = info.elr().minIsr();
-        this.elr = info.elr().replicas();
+        this.proposer = new IsrProposer(
+                partition,
+                environment,
+                log,
+                published,
+                isr,
+                followers,
+                () -> this.epochStartOffset,
+                info,
+                minIsr(info, minInSyncReplicas));
     }
 
     /**
@@ -110,19 +98,18 @@ final class LeaderRole implements Role {
     /** Publishes that the replica is the leader. */
     void begin() {
         publishInSyncFollowers();
-        publishElectable();
+        proposer.publishElectable();
         published.publish(partition, view(log.snapshot(), published.get().highWatermark()));
-        proposeIsr(caughtUpFollowers(), List.of());
+        proposer.proposeAdditions();
         onLogAdvanced();
         log.syncIfDue();
     }
 
     /** Applies new metadata of the same leader epoch. */
     void updateAssignment(PartitionInfo info, int minInSyncReplicas) {
-        assignment = info;
-        minIsr = minIsr(info, minInSyncReplicas);
+        proposer.updateAssignment(info, minIsr(info, minInSyncReplicas));
         updateIsr(info);
-        proposeIsr(caughtUpFollowers(), List.of());
+        proposer.proposeAdditions();
         onLogAdvanced();
         completeDeleteRecords();
         log.syncIfDue();
@@ -212,7 +199,7 @@ final class LeaderRole implements Role {
         if (!othersConfirm && !mayConfirmAlone()) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        return append.isAcksAll() && !hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
+        return append.isAcksAll() && !proposer.hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
     private boolean isOnlyIsrMember() {
@@ -231,16 +218,12 @@ final class LeaderRole implements Role {
     }
 
     boolean isOnlyReplica() {
-        return assignment.replicas().size() == 1;
+        return proposer.replicas().size() == 1;
     }
 
     /** Whether every replica is in the committed ISR. */
     boolean isFullyReplicated() {
-        return isr.committedIsr().containsAll(assignment.replicas());
-    }
-
-    private boolean hasMinIsr() {
-        return isr.committedIsr().size() >= Math.max(minIsr, committedMinIsr);
+        return isr.committedIsr().containsAll(proposer.replicas());
     }
 
     /** Writes the staged batches, and acknowledges the appends that need neither a sync nor a follower. */
@@ -283,7 +266,7 @@ final class LeaderRole implements Role {
         if (!mayConfirmAlone) {
             appends.rejectAcksOne(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
         }
-        appends.acknowledge(localEnd, highWatermark, written.startOffset(), hasMinIsr());
+        appends.acknowledge(localEnd, highWatermark, written.startOffset(), proposer.hasMinIsr());
         if (!mayConfirmAlone && isOnlyIsrMember()) {
             appends.rejectAcksAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, NO_LEASE);
         }
@@ -294,7 +277,7 @@ final class LeaderRole implements Role {
      * the ISR is below its minimum size (KIP-966).
      */
     private long nextHighWatermark(long current, long localEnd, boolean mayConfirmAlone) {
-        if (!hasMinIsr() || (isOnlyIsrMember() && !mayConfirmAlone)) {
+        if (!proposer.hasMinIsr() || (isOnlyIsrMember() && !mayConfirmAlone)) {
             return current;
         }
         long lowest = localEnd;
@@ -350,7 +333,7 @@ final class LeaderRole implements Role {
             completeDeleteRecords();
         }
         if (!isr.committedIsr().contains(replicaId)) {
-            proposeIsr(caughtUpFollowers(), List.of());
+            proposer.proposeAdditions();
         }
         if (offset != before) {
             onLogAdvanced();
@@ -367,23 +350,10 @@ final class LeaderRole implements Role {
      * for the lease.
      */
     void checkIsr(long lagNanosMax) {
-        if (assignment.replicas().size() == 1 && isOnlyIsrMember()) {
+        if (isOnlyReplica() && isOnlyIsrMember()) {
             return;
         }
-        long now = partition.owner().nowNanos();
-        proposeIsr(
-                caughtUpFollowers(),
-                followers.lagging(
-                        isr.committedIsr(),
-                        environment.nodeId(),
-                        log.endOffset(),
-                        now,
-                        node -> Demotion.lagNanosMax(environment.demotion().apply(node), lagNanosMax)));
-        if (assignment.isReassigning() && isr.committedIsr().containsAll(assignment.targetReplicas())) {
-            // All target replicas are in the ISR, yet the reassignment is open. An ISR change makes the store check it
-            // again.
-            submit(isr.proposeUnchanged());
-        }
+        proposer.proposeAdditionsAndRemovals(lagNanosMax);
         // The lease may have been renewed since the last attempt.
         onLogAdvanced();
         completeDeleteRecords();
@@ -409,55 +379,9 @@ final class LeaderRole implements Role {
      * deleted records.
      */
     private void completeDeleteRecords() {
-        if (!pendingDeletes.isEmpty() && hasMinIsr() && (!isOnlyIsrMember() || mayConfirmAlone())) {
+        if (!pendingDeletes.isEmpty() && proposer.hasMinIsr() && (!isOnlyIsrMember() || mayConfirmAlone())) {
             long own = log.snapshot().startOffset();
             pendingDeletes.completeUpTo(followers.lowWatermark(isr.maximalIsr(), environment.nodeId(), own));
-        }
-    }
-
-    private List<Integer> caughtUpFollowers() {
-        long requiredOffset = Math.max(published.get().highWatermark(), epochStartOffset);
-        List<Integer> caughtUp = followers.caughtUpTo(
-                requiredOffset,
-                assignment.replicas(),
-                environment.nodeId(),
-                log.endOffset(),
-                partition.owner().nowNanos());
-        caughtUp.removeAll(assignment.offlineReplicas());
-        if (isr.committedIsr().size() >= Demotion.isrFloor(minIsr)) {
-            // Even a proposal that the store rejects would make acknowledgements wait for the sick replica.
-            List<Integer> candidates = List.copyOf(caughtUp);
-            caughtUp.removeIf(node -> environment.demotion().apply(node) != null
-                    && !Demotion.completesReassignment(
-                            assignment,
-                            node,
-                            id -> candidates.contains(id) || isr.committedIsr().contains(id)));
-        }
-        return caughtUp;
-    }
-
-    private void proposeIsr(List<Integer> join, List<Integer> leave) {
-        join.removeAll(leave);
-        IsrState.Proposal proposal = isr.propose(join, leave);
-        submit(proposal == null && committedMinIsr != minIsr ? isr.proposeUnchanged() : proposal);
-    }
-
-    private void submit(IsrState.@Nullable Proposal proposal) {
-        if (proposal != null) {
-            publishElectable();
-            List<IsrChange.Member> members = proposal.members().stream()
-                    .map(node -> new IsrChange.Member(
-                            node,
-                            isr.committedIsr().contains(node)
-                                    ? IsrChange.Member.UNCHECKED
-                                    : followers.brokerEpoch(node)))
-                    .toList();
-            IsrChange change = new IsrChange(partition.key().id(), epoch, proposal.partitionEpoch(), members, minIsr);
-            // The result goes through the partition, because this role may have ended by then.
-            IsrChangeSender.Callback onResult = (result, responseLost) -> partition
-                    .owner()
-                    .execute(partition, () -> partition.onIsrChangeResult(change, result, responseLost));
-            environment.isrChanges().submit(change, onResult);
         }
     }
 
@@ -474,13 +398,11 @@ final class LeaderRole implements Role {
         if (result instanceof IsrChangeResult.Rejected rejected) {
             now = rejected.partition();
             if (rejected.reason() == IsrChangeResult.Reason.INELIGIBLE) {
-                backOffAddedReplicas(change);
-                isr.onRejected(change.partitionEpoch(), responseLost);
-                publishElectable();
+                proposer.onIneligible(change, responseLost);
             }
         }
         updateIsrIfCurrent(now);
-        proposeIsr(caughtUpFollowers(), List.of());
+        proposer.proposeAdditions();
         onLogAdvanced();
         completeDeleteRecords();
     }
@@ -496,10 +418,8 @@ final class LeaderRole implements Role {
         int before = isr.committedIsr().size();
         if (isr.update(now.partitionEpoch(), now.inSyncReplicas())) {
             environment.metrics().recordIsrChange(before, isr.committedIsr().size());
-            committedMinIsr = now.elr().minIsr();
-            elr = now.elr().replicas();
             publishInSyncFollowers();
-            publishElectable();
+            proposer.onCommitted(now);
         }
     }
 
@@ -507,42 +427,16 @@ final class LeaderRole implements Role {
         published.setInSyncFollowers(followers.logStarts(isr.committedIsr()));
     }
 
-    private void publishElectable() {
-        published.setElectable(
-                Stream.concat(isr.maximalIsr().stream(), elr.stream()).collect(Collectors.toUnmodifiableSet()));
-    }
-
-    /**
-     * The store rejects a whole change for one replica. So each waits for a different time, and is then proposed alone. A dead follower
-     * would otherwise keep a live one out of the ISR until it counts as lagging.
-     */
-    private void backOffAddedReplicas(IsrChange change) {
-        List<IsrChange.Member> added = change.members().stream()
-                .filter(member -> member.brokerEpoch() != IsrChange.Member.UNCHECKED)
-                .toList();
-        for (int i = 0; i < added.size(); i++) {
-            Duration backoff =
-                    INELIGIBLE_BACKOFF.plus(INELIGIBLE_BACKOFF.multipliedBy(i).dividedBy(added.size()));
-            followers.backOff(added.get(i).nodeId(), partition.owner().nowNanos() + backoff.toNanos());
-            // A caught-up follower sends no new fetch offset that would trigger the next proposal.
-            partition.schedule(backoff, () -> {
-                if (!ended) {
-                    proposeIsr(caughtUpFollowers(), List.of());
-                }
-            });
-        }
-    }
-
     /** Ends this role because this node also leads the next epoch. Written appends keep waiting. */
     void endForNextEpoch() {
-        ended = true;
+        proposer.end();
         rejectUnverified(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the leader epoch changed during the verification");
         pendingDeletes.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     @Override
     public void end(ErrorCode error, String reason) {
-        ended = true;
+        proposer.end();
         published.setInSyncFollowers(Map.of());
         appends.rejectAll(error, reason);
         rejectUnverified(error, reason);

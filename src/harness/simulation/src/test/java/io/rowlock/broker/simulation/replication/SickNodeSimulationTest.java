@@ -81,7 +81,7 @@ class SickNodeSimulationTest {
             a hung node keeps its clients | HUNG_BUT_NEEDED | 19 | demotion.SlowDiskReporter | awaitedVersion = demotedVersion; | ;
             the minimum ISR is ignored | MIN_ISR | 19 | cluster.demotion.Demotion | isrFloor(p.elr().minIsr()) | COPIES_MIN
             the probation does not grow | RELAPSE | 19 | cluster.demotion.Demotion | count - 1 | 0
-            a needed replica stays out | SECOND_FAILURE | 19 | partition.LeaderRole | Demotion.isrFloor(minIsr) | 0
+            a needed replica stays out | SECOND_FAILURE | 19 | partition.IsrProposer | Demotion.isrFloor(minIsr) | 0
             the obstacle is not reported | TWO_RACKS | 17 | demotion.SlowDiskReporter | obstacle = reason; | ;
             a restart ends the dead time | RESTARTS | 19 | balancer.DownNodes | !restarting | true
             a hung node registers again | SECOND_VOLUME | 19 | demotion.DemotionChecks | node.probe().isHung() | false
