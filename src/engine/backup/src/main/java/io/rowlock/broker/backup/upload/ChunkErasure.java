@@ -7,7 +7,21 @@ import io.rowlock.broker.backup.format.PartitionIndex;
 /** What one leader must upload again, because chunks have deleted records. Guarded by the lock of its {@link PartitionUpload}. */
 final class ChunkErasure {
 
-    /** Whether the next step removes the records below the log start from the first chunk. */
+    /** How far the index of a completed rewrite has come. */
+    private enum Stage {
+        UPLOADED,
+        OFFERED,
+        PUBLISHED
+    }
+
+    /** @param generation that of the rewrite's first chunk, or 0 if this leader has no completed rewrite */
+    private record Rewrite(long generation, Stage stage) {
+        Rewrite advance(Stage from, Stage to) {
+            return stage == from ? new Rewrite(generation, to) : this;
+        }
+    }
+
+    /** Whether the next task removes the records below the log start from the first chunk. */
     boolean trimDue;
 
     /** Whether it is this partition's turn to begin a rewrite. */
@@ -18,10 +32,8 @@ final class ChunkErasure {
 
     private PartitionIndex trimmed = PartitionIndex.EMPTY;
     private long oldestGeneration;
-    private long rewrittenAt;
+    private Rewrite lastRewrite = new Rewrite(0, Stage.UPLOADED);
     private long pausedUntil;
-    private boolean offered;
-    private boolean published;
     private boolean preparesTiering;
 
     void onTrimmed(PartitionIndex index) {
@@ -63,14 +75,12 @@ final class ChunkErasure {
      * this leader.
      */
     boolean needsRewrite() {
-        return rewrittenAt < oldestGeneration;
+        return lastRewrite.generation() < oldestGeneration;
     }
 
     /** @param generation that of the rewrite's first chunk, or 0 if its index was discarded */
     void onRewritten(long generation) {
-        rewrittenAt = generation;
-        published = false;
-        offered = false;
+        lastRewrite = new Rewrite(generation, Stage.UPLOADED);
         expired = false;
     }
 
@@ -81,15 +91,15 @@ final class ChunkErasure {
     }
 
     void onOffered() {
-        offered = true;
+        lastRewrite = lastRewrite.advance(Stage.UPLOADED, Stage.OFFERED);
     }
 
     void onOfferPublished() {
-        published = offered;
+        lastRewrite = lastRewrite.advance(Stage.OFFERED, Stage.PUBLISHED);
     }
 
     boolean isPublished(long generation) {
-        return generation == 0 || (published && rewrittenAt >= generation);
+        return generation == 0 || (lastRewrite.stage() == Stage.PUBLISHED && lastRewrite.generation() >= generation);
     }
 
     /** Admits a rewrite once its chunks would be new enough. */

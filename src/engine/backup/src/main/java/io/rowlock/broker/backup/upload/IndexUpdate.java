@@ -31,7 +31,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step that brings a partition's index closer to the leader's log. It blocks on the disk and on the bucket.
+ * The steps of one task, which bring a partition's index closer to the leader's log. It blocks on the disk and on the bucket.
  *
  * <p>If a topic loses {@code remote.storage.enable} without {@code remote.log.delete.on.disable}, as in a restore of
  * PostgreSQL, the manifests keep its evicted records. With that setting, the leader drops them at once.
@@ -41,7 +41,7 @@ final class IndexUpdate {
     /** Bounds the footer if segments are small, because a block has batches of one segment. */
     private static final int BLOCKS_MAX = 1_024;
 
-    /** What a {@link ChunkErasure} needs from this step. */
+    /** What a {@link ChunkErasure} needs from this task. */
     record Erasures(boolean firstChunk, boolean wholeLog, boolean holdsBackTiering) {}
 
     private final BucketContext node;
@@ -53,12 +53,12 @@ final class IndexUpdate {
     private final long generation;
     private final byte[] producers;
     private final RemoteConfig config;
+    private final Erasures erasures;
 
-    final Erasures erasures;
     boolean trimmedFirstChunk;
     boolean completedRewrite;
 
-    /** Describes the records that this step has given up. */
+    /** Describes the records that this task has given up. */
     final List<String> losses = new ArrayList<>();
 
     /** @param view a leader's */

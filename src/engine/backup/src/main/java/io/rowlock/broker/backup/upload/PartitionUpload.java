@@ -9,7 +9,6 @@ import io.rowlock.broker.backup.format.PartitionIndex;
 import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.backup.state.ManifestCache;
-import io.rowlock.broker.cluster.backup.ManifestId;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
@@ -20,9 +19,7 @@ import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.BackupPartitionsResponse.UploadedPartition;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
@@ -31,11 +28,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Uploads one partition for one leader epoch. It extends the index of the published manifest, and nothing counts until a later manifest
  * lists it. So a fenced leader leaves only orphans. Thread-safe.
+ *
+ * <p>At most one task runs at a time. It copies what it needs under the lock, performs the steps that {@link UploadState}
+ * chooses without holding the lock, and then passes its result to the {@link PendingIndex}.
  */
 final class PartitionUpload {
 
     private static final System.Logger LOG = System.getLogger(PartitionUpload.class.getName());
-    private static final long NO_GENERATION = Long.MAX_VALUE;
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     /** A flush waits this long for open transactions, so that it usually needs one chunk. */
@@ -44,11 +43,14 @@ final class PartitionUpload {
     /** A chunk has the producers of this period. No client retries a batch for as long while its leader is up. */
     private static final Duration RETRY_PERIOD = Duration.ofHours(1);
 
-    /** Between two checks of a partition that stays damaged, it pauses this many times as long as the last one took. */
-    private static final int CHECK_PAUSE_FACTOR = 20;
-
-    /** Eviction needs two manifests that list the repaired objects, and the next one may not have them yet. */
-    private static final int MANIFESTS_AFTER_REPAIR = 3;
+    /** What a task has copied under the lock when it started. */
+    private record Task(
+            UploadProgress before,
+            long generation,
+            long flushId,
+            boolean evictable,
+            boolean checkDue,
+            IndexUpdate.Erasures erasures) {}
 
     private final BucketContext node;
     private final ManifestCache manifests;
@@ -57,27 +59,10 @@ final class PartitionUpload {
     private final ToLongFunction<Partition> cleanedUntil;
 
     // Guarded by this object's lock.
-    private ManifestId manifest = ManifestId.NONE;
-    private PartitionIndex listed = PartitionIndex.EMPTY;
-    private boolean evictable;
-    private PartitionIndex offered = PartitionIndex.EMPTY;
-    private UploadProgress progress = UploadProgress.of(PartitionIndex.EMPTY, true);
-    private long oldestUnlisted = NO_GENERATION;
-    private long oldestSinceOffer = NO_GENERATION;
-    private long oldestOfRewrite = NO_GENERATION;
-    private long flush;
-    private long flushedAtNanos;
-    private long target = -1;
-    private long goal = -1;
-    private boolean trimDue;
-    private boolean finishing;
-    private boolean damaged;
-    private boolean checkDue;
-    private long nextCheckNanos;
-    private long evictsFromManifest;
-    private final Set<String> losses = new LinkedHashSet<>();
-    private List<String> offeredLosses = List.of();
+    private final FlushGoal flush = new FlushGoal();
+    private final DamageCheck damage = new DamageCheck();
     private final ChunkErasure erasure = new ChunkErasure();
+    private final PendingIndex pending = new PendingIndex(erasure, damage);
     private boolean running;
     private @Nullable String problem;
 
@@ -104,7 +89,7 @@ final class PartitionUpload {
 
     /** A rewrite that read a value before a compaction, and the rest of the log after its tombstone had expired, would keep it. */
     synchronized boolean isRewriting() {
-        return oldestOfRewrite != NO_GENERATION;
+        return pending.isRewriting();
     }
 
     synchronized boolean isRewritingOrAdmitted() {
@@ -116,7 +101,8 @@ final class PartitionUpload {
         return !isRewritingOrAdmitted()
                 && problem == null
                 && !partition.settings().remote().copyDisabled()
-                && erasure.admit(progress.index(), partition.settings().compaction() != null, manifest.number() + 1);
+                && erasure.admit(
+                        pending.progress().index(), partition.settings().compaction() != null, pending.generation());
     }
 
     /** See {@link io.rowlock.broker.partition.remote.RemoteLogs#erase}. */
@@ -126,11 +112,13 @@ final class PartitionUpload {
             return false;
         }
         follow(published);
+        PartitionIndex listed = pending.listed();
+        PartitionIndex uploaded = pending.progress().index();
         if (partition.settings().remote().copyDisabled() && listed.lastChunk() == null) {
-            return progress.index().lastChunk() == null;
+            return uploaded.lastChunk() == null;
         }
         erasure.requireGeneration(generation);
-        erasure.trimDue = !erasure.isTrimmed(progress.index(), start);
+        erasure.trimDue = !erasure.isTrimmed(uploaded, start);
         return !erasure.trimDue
                 && erasure.isTrimmed(listed, start)
                 && (start == 0 || !isRewriting())
@@ -150,7 +138,7 @@ final class PartitionUpload {
 
     /** Whether the local records are needed for objects that the bucket has lost. */
     synchronized boolean isRepairing() {
-        return manifest.number() < evictsFromManifest;
+        return damage.suspendsEviction(pending.manifestNumber());
     }
 
     /** The loss itself is stored with the next manifest, which is too late to prevent more of it. */
@@ -169,85 +157,43 @@ final class PartitionUpload {
         }
     }
 
-    /** Continues from a newer manifest. The unlisted uploads stay only if that manifest has what this leader built them on. */
     private void follow(Manifest published) {
-        if (published.id().equals(manifest)) {
-            return;
+        if (!pending.follows(published.id())) {
+            pending.follow(published.id(), published.listing(id()));
         }
-        Manifest.Listing listing = published.listing(partition.key().id());
-        PartitionIndex now = listing.index();
-        evictable = listing.evictableEnd() > 0;
-        if (now.equals(offered)) {
-            offeredLosses.forEach(losses::remove);
-            erasure.onOfferPublished();
-        }
-        long oldest = now.equals(offered) ? oldestSinceOffer : oldestUnlisted;
-        long oldestAllowed = published.id().number() + 1 - ObjectId.GENERATIONS_MAX;
-        if ((!now.equals(offered) && !now.equals(listed)) || oldest < oldestAllowed || ignoresEvictions(progress)) {
-            progress = UploadProgress.of(now, false);
-            losses.clear();
-            erasure.onRewritten(0);
-            checkDue = damaged;
-            offered = now;
-            oldest = NO_GENERATION;
-            oldestSinceOffer = NO_GENERATION;
-            oldestOfRewrite = NO_GENERATION;
-        } else if (oldestOfRewrite < oldestAllowed) {
-            erasure.onExpired(published.id().number());
-            progress = progress.withRewrite(null);
-            oldestOfRewrite = NO_GENERATION;
-        }
-        oldestUnlisted = oldest;
-        listed = now;
-        manifest = published.id();
-    }
-
-    /** Whether tiering was turned off for this progress, and the manifest has allowed evictions again since. */
-    private boolean ignoresEvictions(UploadProgress candidate) {
-        return evictable && !candidate.index().tiered();
     }
 
     /** Returns the index for the manifest after {@code published}, and uploads what the flush needs. */
     synchronized UploadedPartition offer(
             Manifest published, long requestedFlush, boolean lacksObject, PartitionView view) {
         follow(published);
-        noteDamage(lacksObject, requestedFlush != flush);
-        if (requestedFlush != flush) {
-            flush = requestedFlush;
-            flushedAtNanos = node.clock().monotonicNanos();
-            target = -1;
-            goal = -1;
-            trimDue = true;
+        long now = node.clock().monotonicNanos();
+        boolean newFlush = requestedFlush != flush.id();
+        damage.onAudit(lacksObject, newFlush, pending.manifestNumber(), now);
+        if (newFlush) {
+            flush.begin(requestedFlush, now);
         }
-        // A new leader's high watermark may trail what the last one had committed.
-        if (target < 0 && view.highWatermark() >= view.epochStartOffset()) {
-            target = partition.settings().remote().copyDisabled() ? 0 : view.highWatermark();
-        }
-        boolean waited = node.clock().monotonicNanos() - flushedAtNanos
-                > node.within(TRANSACTION_WAIT).toNanos();
-        if (view.lastStableOffset() >= target || (goal < 0 && waited)) {
-            goal = Math.min(target, view.lastStableOffset());
-        }
+        flush.update(view, partition.settings().remote().copyDisabled(), now, node.within(TRANSACTION_WAIT));
         startIfDue();
-        offered = progress.index();
-        erasure.onOffered();
-        offeredLosses = List.copyOf(losses);
-        oldestSinceOffer = NO_GENERATION;
+        pending.onOffered();
+        UploadProgress progress = pending.progress();
+        PartitionIndex offered = progress.index();
+        long target = flush.target();
         return new UploadedPartition()
                 .setTopicId(partition.key().topicId())
                 .setIndex(partition.key().index())
                 .setLeaderEpoch(leaderEpoch)
                 .setTarget(new LogComparison(offered, view.leaderLog()).logExtendsBucket() ? target : -1)
                 .setSettled(problem != null
-                        || (!trimDue
-                                && !checkDue
+                        || (!flush.isTrimDue()
+                                && !damage.isDue()
                                 && !needsRepair(progress, view)
                                 && target >= 0
                                 && offered.end() >= target))
-                .setListing(offered.equals(listed) ? null : offered.encode())
-                .setIntact(damaged && !checkDue && progress.missing().isEmpty())
+                .setListing(offered.equals(pending.listed()) ? null : offered.encode())
+                .setIntact(damage.isChecked() && progress.missing().isEmpty())
                 .setDamage(describeDamage(view))
-                .setLosses(offeredLosses)
+                .setLosses(pending.losses())
                 .setProblem(
                         problem == null && progress.isOutdated()
                                 ? "its whole compacted log is being uploaded again"
@@ -261,36 +207,26 @@ final class PartitionUpload {
      */
     synchronized UploadedPartition finish(Manifest published, PartitionView view) {
         follow(published);
-        trimDue |= !finishing;
-        finishing = true;
-        goal = view.lastStableOffset();
+        flush.finishAt(view.lastStableOffset());
         startIfDue();
-        PartitionIndex index = progress.index();
+        PartitionIndex index = pending.progress().index();
         long end = view.leaderLog().endOffset();
         return new UploadedPartition()
                 .setTopicId(id().topicId())
                 .setIndex(id().index())
                 .setLeaderEpoch(leaderEpoch)
                 .setTarget(end)
-                .setSettled(
-                        !trimDue && index.end() >= end && new LogComparison(index, view.leaderLog()).logExtendsBucket())
+                .setSettled(!flush.isTrimDue()
+                        && index.end() >= end
+                        && new LogComparison(index, view.leaderLog()).logExtendsBucket())
                 .setListing(index.encode())
-                .setLosses(List.copyOf(losses))
+                .setLosses(pending.losses())
                 .setDamage(describeDamage(view))
                 .setProblem(partition.settings().remote().copyDisabled() ? "remote.log.copy.disable is set" : problem);
     }
 
-    private void noteDamage(boolean lacksObject, boolean newFlush) {
-        if (lacksObject && !damaged) {
-            checkDue = true;
-            evictsFromManifest = manifest.number() + MANIFESTS_AFTER_REPAIR;
-        } else if (lacksObject && newFlush) {
-            checkDue |= node.clock().monotonicNanos() - nextCheckNanos >= 0;
-        }
-        damaged = lacksObject;
-    }
-
     private @Nullable String describeDamage(PartitionView view) {
+        UploadProgress progress = pending.progress();
         List<Extent> missing = progress.missing();
         if (missing.isEmpty()) {
             return null;
@@ -314,152 +250,134 @@ final class PartitionUpload {
                         .anyMatch(each -> IndexUpdate.canRepair(each, state.index(), view.leaderLog()));
     }
 
-    /** Starts the next step, if there is one. */
+    /** Starts a task, if there is work and none is running. */
     synchronized void startIfDue() {
         Manifest published = manifests.current();
         PartitionView view = partition.view();
         RemoteConfig config = partition.settings().remote();
+        UploadProgress progress = pending.progress();
         boolean compactsAhead = config.copyDisabled()
                 ? progress.fromThisLog() || progress.rewrite() != null
                 : progress.fromThisLog() && node.continuesWithoutUploads(config);
         if (compactsAhead && progress.index().lastChunk() != null) {
-            progress = progress.interrupted();
-            oldestOfRewrite = NO_GENERATION;
+            pending.interrupt();
         }
         if (running || published == null || view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
             return;
         }
         follow(published);
-        if (trimDue
-                || checkDue
-                || erasure.trimDue
-                || erasure.admitted
-                || progress.isOutdated()
-                || progress.rewrite() != null
-                || needsRepair(progress, view)
-                || needsChunk(progress.index(), view)) {
+        if (isDue(view)) {
             running = true;
             CompletionStage<byte[]> producers = config.tiered()
                     ? partition.recentProducers(RETRY_PERIOD)
                     : CompletableFuture.completedFuture(new byte[0]);
             producers
-                    .thenCompose(snapshot -> node.run(node.config().pools().uploads(), () -> step(snapshot)))
+                    .thenCompose(snapshot -> node.run(node.config().pools().uploads(), () -> runTask(snapshot)))
                     .exceptionallyCompose(this::onFailure)
-                    .thenAccept(this::onStepEnded);
+                    .thenAccept(this::onTaskEnded);
         }
     }
 
+    private boolean isDue(PartitionView view) {
+        UploadProgress progress = pending.progress();
+        boolean requested = flush.isTrimDue() || damage.isDue() || erasure.trimDue || erasure.admitted;
+        return UploadState.isDue(progress, requested, needsRepair(progress, view), needsChunk(progress.index(), view));
+    }
+
     private synchronized boolean needsChunk(PartitionIndex index, PartitionView view) {
-        long pending = view.lastStableOffset() - index.end();
-        if (pending <= 0 || partition.settings().remote().copyDisabled()) {
+        long offsets = view.lastStableOffset() - index.end();
+        if (offsets <= 0 || partition.settings().remote().copyDisabled()) {
             return false;
         }
         LogSnapshot log = view.leaderLog();
         double bytesPerOffset = (double) log.sizeInBytes() / Math.max(1, log.endOffset() - log.firstSegmentOffset());
-        return index.end() < goal
-                || pending * bytesPerOffset >= node.config().sizes().chunk();
+        return index.end() < flush.goal()
+                || offsets * bytesPerOffset >= node.config().sizes().chunk();
     }
 
-    /** Returns whether it has changed anything. */
-    private boolean step(byte[] producers) throws IOException {
-        UploadProgress before;
-        long generation;
-        long forFlush;
-        boolean mayEvict;
-        boolean checks;
-        IndexUpdate.Erasures erasures;
+    /** Blocks on the disk and on the bucket. Returns whether it has changed anything. */
+    private boolean runTask(byte[] producers) throws IOException {
         RemoteConfig config = partition.settings().remote();
-        long compactedEnd = config.tiered() && !config.copyDisabled() ? cleanedUntil.applyAsLong(partition) : 0;
-        synchronized (this) {
-            PartitionIndex index = progress.index();
-            erasure.prepareTiering(
-                    !index.tiered() && index.lastChunk() != null && compactedEnd > index.start(),
-                    manifest.number() + 1);
-            erasures = new IndexUpdate.Erasures(erasure.trimDue, erasure.admitted, erasure.holdsBackTiering());
-            erasure.trimDue = false;
-            mayEvict = evictable;
-            checks = checkDue;
-            before = progress;
-            generation = manifest.number() + 1;
-            forFlush = flush;
-        }
+        Task task = beginTask(config.tiered() && !config.copyDisabled() ? cleanedUntil.applyAsLong(partition) : 0);
         PartitionView view = partition.view();
         if (view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
             return false;
         }
-        IndexUpdate update = new IndexUpdate(node, partition, view, generation, producers, config, erasures);
-        boolean agrees = new LogComparison(before.index(), view.leaderLog()).logExtendsBucket();
-        if (checks && agrees) {
-            return check(update, before);
+        IndexUpdate update =
+                new IndexUpdate(node, partition, view, task.generation(), producers, config, task.erasures());
+        UploadState started = new UploadState.Started(
+                task.before(),
+                new LogComparison(task.before().index(), view.leaderLog()).logExtendsBucket(),
+                task.checkDue(),
+                needsRepair(task.before(), view));
+        long beganNanos = node.clock().monotonicNanos();
+        UploadProgress result = perform(started, task, update, view);
+        if (started.next() == UploadStep.CHECK) {
+            endCheck(task, result, beganNanos, node.clock().monotonicNanos());
+            return true;
         }
-        // These come first, because trimming may need a missing page.
-        boolean repairs = agrees && (before.isOutdated() || needsRepair(before, view));
-        UploadProgress next = repairs
-                ? repair(update, before, view, generation)
-                : advance(update, before.with(update.trim(before.index(), mayEvict)), view, generation);
-        synchronized (this) {
-            long rewriteBegan = Math.min(generation, oldestOfRewrite);
-            boolean accepted = accept(before, next, generation);
-            if (accepted) {
-                if (update.trimmedFirstChunk) {
-                    erasure.onTrimmed(next.index());
-                }
-                if (update.completedRewrite) {
-                    erasure.onRewritten(rewriteBegan);
-                }
-                losses.addAll(update.losses);
-                update.losses.forEach(loss -> LOG.log(System.Logger.Level.WARNING, loss));
-                trimDue &= repairs || forFlush != flush;
-            }
-            return !accepted || !next.equals(before);
-        }
+        return endUpload(task, result, update, started.next() == UploadStep.TRIM);
     }
 
-    private boolean check(IndexUpdate update, UploadProgress before) throws IOException {
-        long began = node.clock().monotonicNanos();
-        List<Extent> missing = update.rebuildPages(before.index());
-        long ended = node.clock().monotonicNanos();
-        synchronized (this) {
-            checkDue = !accept(before, before.withMissing(missing), NO_GENERATION);
-            nextCheckNanos = ended + CHECK_PAUSE_FACTOR * (ended - began);
-        }
-        return true;
+    private synchronized Task beginTask(long compactedEnd) {
+        PartitionIndex index = pending.progress().index();
+        erasure.prepareTiering(
+                !index.tiered() && index.lastChunk() != null && compactedEnd > index.start(), pending.generation());
+        IndexUpdate.Erasures erasures =
+                new IndexUpdate.Erasures(erasure.trimDue, erasure.admitted, erasure.holdsBackTiering());
+        erasure.trimDue = false;
+        return new Task(
+                pending.progress(), pending.generation(), flush.id(), pending.isEvictable(), damage.isDue(), erasures);
     }
 
-    private UploadProgress repair(IndexUpdate update, UploadProgress before, PartitionView view, long generation)
+    /** Performs the step that the state chooses, and the steps that follow it. */
+    private UploadProgress perform(UploadState state, Task task, IndexUpdate update, PartitionView view)
             throws IOException {
-        if (before.isOutdated()) {
-            return rewrite(update, before, generation);
+        UploadProgress progress = state.progress();
+        UploadStep step = state.next();
+        if (state instanceof UploadState.Trimmed && (step == UploadStep.REWRITE || step == UploadStep.NONE)) {
+            endAdmission(task);
         }
+        return switch (step) {
+            case CHECK -> progress.withMissing(update.rebuildPages(progress.index()));
+            case REPAIR -> perform(repair(progress, update, view), task, update, view);
+            case TRIM -> perform(trim(progress, task, update, view), task, update, view);
+            case TRIM_FIRST_CHUNK -> progress.with(update.trimFirstChunk(progress.index()));
+            case EXTEND -> update.extend(progress);
+            case REWRITE -> rewrite(progress, task, update);
+            case NONE -> progress;
+        };
+    }
+
+    /** An admitted rewrite has had its turn, even if the log needed none. */
+    private synchronized void endAdmission(Task task) {
+        erasure.admitted &= !task.erasures().wholeLog();
+    }
+
+    private UploadState repair(UploadProgress before, IndexUpdate update, PartitionView view) throws IOException {
         synchronized (this) {
-            evictsFromManifest = manifest.number() + MANIFESTS_AFTER_REPAIR;
+            damage.suspendEviction(pending.manifestNumber());
         }
         UploadProgress repaired = update.repair(before);
-        return !repaired.isOutdated() && needsChunk(repaired.index(), view) ? update.extend(repaired) : repaired;
+        return new UploadState.Repaired(repaired, needsChunk(repaired.index(), view));
     }
 
-    private UploadProgress advance(IndexUpdate update, UploadProgress trimmed, PartitionView view, long generation)
+    private UploadState trim(UploadProgress before, Task task, IndexUpdate update, PartitionView view)
             throws IOException {
-        if (update.erasures.firstChunk()) {
-            return trimmed.with(update.trimFirstChunk(trimmed.index()));
-        }
-        if (needsChunk(trimmed.index(), view)) {
-            return update.extend(trimmed);
-        }
-        synchronized (this) {
-            erasure.admitted &= !update.erasures.wholeLog();
-        }
-        return trimmed.rewrite() != null || update.shouldRewrite(trimmed.index())
-                ? rewrite(update, trimmed, generation)
-                : trimmed;
+        UploadProgress trimmed = before.with(update.trim(before.index(), task.evictable()));
+        return new UploadState.Trimmed(
+                trimmed,
+                task.erasures().firstChunk(),
+                needsChunk(trimmed.index(), view),
+                update.shouldRewrite(trimmed.index()));
     }
 
-    private UploadProgress rewrite(IndexUpdate update, UploadProgress before, long generation) throws IOException {
+    private UploadProgress rewrite(UploadProgress before, Task task, IndexUpdate update) throws IOException {
         if (partition.settings().remote().copyDisabled() || !update.isCompacted(before.index())) {
             return before.interrupted();
         }
         synchronized (this) {
-            oldestOfRewrite = Math.min(oldestOfRewrite, generation);
+            pending.onRewriting(task.generation());
         }
         PartitionIndex rewrite = update.rewrite(before.rewrite());
         // It replaces all chunks at once. Replacing some could drop a tombstone, and keep the value before it.
@@ -467,38 +385,43 @@ final class PartitionUpload {
         return update.completedRewrite ? UploadProgress.of(rewrite, true) : before.withRewrite(rewrite);
     }
 
-    @SuppressWarnings("ReferenceEquality") // A manifest may have replaced the progress with an equal one.
-    private synchronized boolean accept(UploadProgress before, UploadProgress next, long generation) {
+    private synchronized void endCheck(Task task, UploadProgress result, long beganNanos, long endedNanos) {
         problem = null;
-        long oldest = next.rewrite() == null ? Math.min(generation, oldestOfRewrite) : generation;
-        boolean current = progress == before
-                && !ignoresEvictions(next)
-                && oldest >= manifest.number() + 1 - ObjectId.GENERATIONS_MAX;
-        if (current) {
-            progress = next;
+        damage.onChecked(pending.accept(task.before(), result, PendingIndex.NO_GENERATION), beganNanos, endedNanos);
+    }
+
+    /** Returns whether the progress has changed, by this task or by a manifest that has made its result obsolete. */
+    private synchronized boolean endUpload(Task task, UploadProgress result, IndexUpdate update, boolean trimmed) {
+        problem = null;
+        long rewriteBegan = pending.oldestWithRewrite(task.generation());
+        if (!pending.accept(task.before(), result, task.generation())) {
+            return true;
         }
-        if (current && !next.index().equals(before.index())) {
-            oldestUnlisted = Math.min(oldestUnlisted, oldest);
-            oldestSinceOffer = Math.min(oldestSinceOffer, oldest);
+        if (update.trimmedFirstChunk) {
+            erasure.onTrimmed(result.index());
         }
-        if (progress.rewrite() == null) {
-            oldestOfRewrite = NO_GENERATION;
+        if (update.completedRewrite) {
+            erasure.onRewritten(rewriteBegan);
         }
-        return current;
+        pending.addLosses(update.losses);
+        update.losses.forEach(loss -> LOG.log(System.Logger.Level.WARNING, loss));
+        if (trimmed) {
+            flush.onTrimmed(task.flushId());
+        }
+        return !result.equals(task.before());
     }
 
     private synchronized CompletionStage<Boolean> onFailure(Throwable failure) {
         LOG.log(System.Logger.Level.DEBUG, "Cannot upload partition " + partition, failure);
         problem = OutageLogger.reason(failure);
         erasure.admitted = false;
-        progress = progress.withRewrite(null);
-        oldestOfRewrite = NO_GENERATION;
+        pending.discardRewrite();
         return node.pause(node.within(RETRY_DELAY)).thenApply(over -> true);
     }
 
-    private synchronized void onStepEnded(boolean changed) {
+    private synchronized void onTaskEnded(boolean changed) {
         running = false;
-        if (changed || trimDue) {
+        if (changed || flush.isTrimDue()) {
             startIfDue();
         }
     }
