@@ -24,6 +24,7 @@ import io.rowlock.protocol.message.LinkProgressResponse.LedPartition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -45,19 +46,30 @@ final class PartitionCopy {
     /** A broker with outdated metadata does not know a new topic. Within this time, the link has queried other brokers too. */
     private static final long TOPIC_MISSING_NANOS_MAX = Duration.ofSeconds(2).toNanos();
 
-    /** What the copy needs next. */
+    /** What the copy needs next. A verified copy becomes unverified only by a restart or a stop. */
     enum Step {
-        /** Waits for the local log, for PostgreSQL, or for a retry. */
-        BUSY,
+        /** Waits for the local log, for a leader in the source, or for a retry, and has not verified the log. */
+        PREPARE(false),
         /** Needs the end of its last batch's epoch in the source. */
-        CHECK_EPOCH,
+        CHECK_EPOCH(false),
         /** Needs the source's batch at its last offset, because it does not know that epoch, or the source has no topic ids. */
-        CHECK_BATCH,
-        /** Needs the source's log start, because its offset is out of range. */
-        FIND_START,
-        FETCH,
+        CHECK_BATCH(false),
+        /** Needs the source's log start, because the batch to check is out of range. */
+        CHECK_START(false),
+        FETCH(true),
+        /** Needs the source's log start, because the offset to fetch is out of range. */
+        FIND_START(true),
+        /** Waits for the local log, for PostgreSQL, or for a retry, and has verified the log. */
+        BUSY(true),
         /** Waits for an operator, or for another leader in the source. */
-        STOPPED
+        STOPPED(false);
+
+        /** Whether the local log is known to be a prefix of the source leader's. */
+        private final boolean verified;
+
+        Step(boolean verified) {
+            this.verified = verified;
+        }
     }
 
     private final CopyContext context;
@@ -72,14 +84,13 @@ final class PartitionCopy {
     private final PrefixCheck prefix;
 
     private Leader source = Leader.NONE;
-    private boolean topicMissing;
-    private long topicMissingSinceNanos;
-    private Step step = Step.BUSY;
+    private Step step = Step.PREPARE;
+
+    /** Empty while the source's metadata has the topic. */
+    private OptionalLong topicMissingSinceNanos = OptionalLong.empty();
 
     /** Raised at each restart, so that the results of earlier calls are dropped. */
     private int attempt;
-
-    private boolean verified;
 
     /** The log end offset after the appends that are under way. */
     private long end;
@@ -93,6 +104,7 @@ final class PartitionCopy {
     /** The source's log start at a time when the copy was empty. Protection does not cover the earlier records of its first batch. */
     private long initialStart;
 
+    // These calls run beside the steps, and outlast a restart.
     private boolean raisingStart;
     private boolean storingDeadline;
 
@@ -138,13 +150,13 @@ final class PartitionCopy {
         return switch (step) {
             case CHECK_EPOCH -> prefix.lastSourceEpoch();
             case CHECK_BATCH -> end - 1;
-            case FIND_START -> SourceOffsets.LOG_START;
+            case CHECK_START, FIND_START -> SourceOffsets.LOG_START;
             default -> fetchOffset;
         };
     }
 
     void describe(LedPartition progress) {
-        problem.describe(progress.setVerified(verified).setSourceEpoch(source.epoch()));
+        problem.describe(progress.setVerified(step.verified).setSourceEpoch(source.epoch()));
     }
 
     void onMetadata(SourceTopics topics) {
@@ -152,11 +164,10 @@ final class PartitionCopy {
         Leader next = topics.leader(id);
         // Without topic ids, a lower epoch may also belong to a new topic. The verification finds that out.
         boolean stale = next.epoch() < source.epoch() && !link.sourceTopicId().equals(SourceTopics.NO_ID);
-        if (!topicMissing) {
-            topicMissingSinceNanos = context.nowNanos();
-        }
-        topicMissing = cause != null;
-        if (cause != null && context.nowNanos() - topicMissingSinceNanos < TOPIC_MISSING_NANOS_MAX) {
+        long now = context.nowNanos();
+        long missingSince = topicMissingSinceNanos.orElse(now);
+        topicMissingSinceNanos = cause == null ? OptionalLong.empty() : OptionalLong.of(missingSince);
+        if (cause != null && now - missingSince < TOPIC_MISSING_NANOS_MAX) {
             source = Leader.NONE;
             restart();
         } else if (cause != null) {
@@ -181,9 +192,13 @@ final class PartitionCopy {
         step = next;
     }
 
+    /** Drops the results of earlier calls, and sends no request until the caller continues. */
+    private void suspend() {
+        enter(step.verified ? Step.BUSY : Step.PREPARE);
+    }
+
     private void restart() {
-        enter(Step.BUSY);
-        verified = false;
+        enter(Step.PREPARE);
         if (source.broker() < 0) {
             note("the partition has no leader in the source", false);
             context.markMetadataStale();
@@ -230,17 +245,12 @@ final class PartitionCopy {
 
     private void startWithoutRecords() {
         tombstones.completeAt(context.nowMillis());
-        onVerified();
-    }
-
-    private void onVerified() {
-        verified = true;
         step = Step.FETCH;
     }
 
     private void follow(PrefixCheck.Verdict verdict) {
         switch (verdict.action()) {
-            case FETCH -> onVerified();
+            case FETCH -> step = Step.FETCH;
             case CHECK_EPOCH -> step = Step.CHECK_EPOCH;
             case WAIT -> note(verdict.cause(), false);
             case RETRY -> {
@@ -262,15 +272,23 @@ final class PartitionCopy {
     void onLogStart(Result result) {
         if (result.error() != ErrorCode.NONE) {
             onError(result.error());
-        } else if (result.offset() >= end && !verified) {
-            // The local records may belong to another history, and the source has deleted their offsets.
-            deleteRecords(this::restart);
+        } else if (step == Step.CHECK_START) {
+            checkStart(result.offset());
         } else if (result.offset() > end) {
             fetchOffset = result.offset();
             initialStart = isEmpty() ? fetchOffset : initialStart;
             step = Step.FETCH;
         } else {
-            follow(verified ? prefix.diverged(end) : prefix.onShorterLog(end));
+            follow(prefix.diverged(end));
+        }
+    }
+
+    private void checkStart(long sourceStart) {
+        if (sourceStart >= end) {
+            // The local records may belong to another history, and the source has deleted their offsets.
+            deleteRecords(this::restart);
+        } else {
+            follow(prefix.onShorterLog(end));
         }
     }
 
@@ -279,7 +297,7 @@ final class PartitionCopy {
         ErrorCode error = ErrorCode.forCode(data.errorCode());
         ByteBuf records = data.records() instanceof BufferRecords received ? received.buffer() : Unpooled.EMPTY_BUFFER;
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
-            step = Step.FIND_START;
+            step = step.verified ? Step.FIND_START : Step.CHECK_START;
         } else if (error != ErrorCode.NONE) {
             onError(error);
         } else {
@@ -388,7 +406,7 @@ final class PartitionCopy {
         }
         long start = end;
         long sourceStart = fetchOffset;
-        enter(Step.BUSY);
+        suspend();
         then(
                 context.environment()
                         .metadata()
@@ -428,7 +446,7 @@ final class PartitionCopy {
         if (waitsForProtection()) {
             return;
         }
-        enter(Step.BUSY);
+        suspend();
         announced = null;
         then(starts.deleteBefore(view, end), deleted -> {
             if (deleted.error() == ErrorCode.NONE) {
@@ -449,7 +467,7 @@ final class PartitionCopy {
         if (!starts.isProtected() || isEmpty()) {
             return false;
         }
-        enter(Step.BUSY);
+        suspend();
         note(
                 "the source has deleted all records of this copy, which has deletion.protection."
                         + " Fail over to keep them, or set deletion.protection=false here to delete them and continue",
@@ -461,7 +479,7 @@ final class PartitionCopy {
     private void followLogStart(long sourceStart) {
         PartitionView view = partition.view();
         long start = Math.min(sourceStart, view.highWatermark());
-        if (!verified || view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
+        if (!step.verified || view.checkLeader(leaderEpoch) != ErrorCode.NONE) {
             return;
         }
         boolean hasStart = start <= partition.startOffset(view.leaderLog());
@@ -521,13 +539,12 @@ final class PartitionCopy {
     }
 
     private void restartLater() {
-        enter(Step.BUSY);
+        suspend();
         then(context.environment().pause(RETRY_DELAY), done -> restart());
     }
 
     private void stop(String cause) {
         enter(Step.STOPPED);
-        verified = false;
         note(cause, true);
     }
 

@@ -76,7 +76,7 @@ final class SourceFetcher {
             return;
         }
         List<Sent> epochs = at(Step.CHECK_EPOCH);
-        List<Sent> starts = at(Step.FIND_START);
+        List<Sent> starts = at(Step.CHECK_START, Step.FIND_START);
         if (!epochs.isEmpty()) {
             await(
                     epochs,
@@ -138,7 +138,7 @@ final class SourceFetcher {
                             .setPartitionMaxBytes(PARTITION_BYTES_MAX));
         }
         FetchRequest request = new FetchRequest()
-                .setMaxWaitMs(at(Step.BUSY).isEmpty() ? IDLE_WAIT_MILLIS : BUSY_WAIT_MILLIS)
+                .setMaxWaitMs(at(Step.PREPARE, Step.BUSY).isEmpty() ? IDLE_WAIT_MILLIS : BUSY_WAIT_MILLIS)
                 .setMinBytes(1)
                 .setMaxBytes(context.responseBytesMax())
                 .setTopics(topics);
