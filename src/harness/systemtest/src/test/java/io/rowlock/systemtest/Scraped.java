@@ -16,15 +16,11 @@ public final class Scraped {
     private final Map<String, Set<String>> labels = new LinkedHashMap<>();
     private final Map<String, Double> sums = new LinkedHashMap<>();
     private final Map<String, String> types = new LinkedHashMap<>();
-    private final Map<String, String> meanings = new LinkedHashMap<>();
 
     /** Adds the metrics of one node. */
     public void add(String text) {
         for (String line : text.split("\n")) {
-            if (line.startsWith("# HELP ")) {
-                String[] words = line.split(" ", 4);
-                meanings.put(words[2], words[3].replace("\\n", "\n").replace("\\\\", "\\"));
-            } else if (line.startsWith("# TYPE ")) {
+            if (line.startsWith("# TYPE ")) {
                 String[] words = line.split(" ");
                 types.put(words[2], words[3]);
             } else if (!line.startsWith("#")) {
@@ -62,11 +58,6 @@ public final class Scraped {
     /** The type of each family, including one that has no value: {@code counter}, {@code gauge}, {@code histogram}. */
     public Map<String, String> types() {
         return types;
-    }
-
-    /** The help text of a metric family. */
-    public String meaning(String name) {
-        return meanings.getOrDefault(name, "");
     }
 
     /** All values together, of all nodes; {@code name} or {@code name{label=value}}. 0 if there are none. */

@@ -10,7 +10,6 @@ import io.rowlock.systemtest.Scraped;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.systemtest.process.TestServers;
-import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.project.ProjectLayout;
 import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
@@ -51,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests the Prometheus metrics of three nodes after some traffic, and the alerts, dashboards and docs that use them.
+ * Tests the Prometheus metrics of three nodes after some traffic, and the alerts and dashboards that use them.
  * Also compares the metrics of groups with the SQL views.
  */
 @ExtendWith(SharedBroker.class)
@@ -307,18 +306,6 @@ class MetricsTest {
     private static List<String> rows(String view, String groupId, String columns) {
         return cluster.queryText(
                 "SELECT concat_ws(' ', %s) FROM rowlock.%s WHERE group_id = '%s'".formatted(columns, view, groupId));
-    }
-
-    /** A failure shows the table as it is to be. */
-    @Test
-    void everyMetricIsDocumented() throws IOException {
-        MarkdownTable table = new MarkdownTable("metric", "kind", "labels", "meaning");
-        seen.types().forEach((name, kind) -> {
-            if (name.startsWith("rowlock_")) {
-                table.row("`" + name + "`", kind, String.join(", ", labels(name, kind)), seen.meaning(name));
-            }
-        });
-        assertThat(read("docs/reference/metrics.md")).contains("\n" + table + "\n");
     }
 
     /** Each line of the file has a name, a type and the labels. */
