@@ -15,12 +15,16 @@ import java.util.stream.Collectors;
 /**
  * The idempotent script that installs Rowlock's functions in an application's database. The files in {@code functions} have the one current
  * definition of each function, and are edited in place. A released file in {@code tables} is never edited: add one instead.
+ *
+ * <p>The files in {@code comments} describe the views, and are edited in place too. The views' reference is generated from them. Unlike
+ * replacing a view, commenting on it neither waits for its readers nor blocks them.
  */
 public final class InstallScript {
     /** Grows with each change of the script, so that an earlier release never replaces later functions. */
-    public static final int REVISION = 1;
+    public static final int REVISION = 2;
 
     private static final String PREREQUISITES = "functions/prerequisites";
+    private static final String SHARED_COMMENTS = "comments/shared-views";
     private static final List<String> TABLES = List.of("tables/tables-1", "tables/tables-2", "tables/tables-3");
 
     /** The cluster's database has these too. */
@@ -64,12 +68,20 @@ public final class InstallScript {
                 sharedFunctions(),
                 part("functions/position"),
                 part("functions/copy"),
+                part(SHARED_COMMENTS),
                 part("grants"));
     }
 
-    /** The functions and their rights for the cluster's database, whose tables come from migrations. */
+    /** The functions, their rights and the views' comments for the cluster's database, whose tables and views come from migrations. */
     public static String forCluster() {
-        return String.join("\n", part(PREREQUISITES), sharedFunctions(), part("functions/cluster"), part("grants"));
+        return String.join(
+                "\n",
+                part(PREREQUISITES),
+                sharedFunctions(),
+                part("functions/cluster"),
+                part(SHARED_COMMENTS),
+                part("comments/cluster-views"),
+                part("grants"));
     }
 
     private static String sharedFunctions() {

@@ -64,18 +64,15 @@ SELECT topic, count(*) AS records, sum(size) AS bytes, clock_timestamp() - min(c
 FROM rowlock.outbox
 GROUP BY topic
 ORDER BY topic;
-COMMENT ON VIEW rowlock.v_outbox_backlog IS 'The committed outbox rows that are not confirmed yet, one row for each topic';
 
 CREATE OR REPLACE VIEW rowlock.v_outbox_parked AS
 SELECT id, topic, partition, key, value, header_keys, header_values, role_name, created_at, parked_at, reason, message
 FROM rowlock.outbox_parked
 ORDER BY id;
-COMMENT ON VIEW rowlock.v_outbox_parked IS 'The outbox rows that the relay cannot write';
 
 CREATE OR REPLACE VIEW rowlock.v_outbox_relay AS
 SELECT cluster_id, node_id, lease_until > clock_timestamp() AS alive, lease_until
 FROM rowlock.outbox_relay;
-COMMENT ON VIEW rowlock.v_outbox_relay IS 'The node that relays this outbox, or did so last';
 
 CREATE TABLE IF NOT EXISTS rowlock.consumer_position (
     group_id text NOT NULL,
@@ -94,7 +91,6 @@ CREATE OR REPLACE VIEW rowlock.v_positions AS
 SELECT group_id, topic, partition_index AS partition, next_offset, leader_epoch, updated_at, topic_id
 FROM rowlock.consumer_position
 ORDER BY group_id, topic, partition_index;
-COMMENT ON VIEW rowlock.v_positions IS 'The positions that rowlock.consume has stored';
 
 -- A batch lives for milliseconds, so compressing its row ids would only cost time.
 ALTER TABLE rowlock.outbox_batch SET (toast_tuple_target = 8160);
@@ -135,7 +131,6 @@ CREATE OR REPLACE VIEW rowlock.v_scheduled AS
 SELECT id, due, topic, partition, key, value, header_keys, header_values, role_name, created_at
 FROM rowlock.scheduled
 ORDER BY due, number;
-COMMENT ON VIEW rowlock.v_scheduled IS 'The scheduled records that can still be cancelled';
 
 -- Each write of a node compares and replaces the token. It is random, so a database that lost writes never repeats one.
 CREATE TABLE IF NOT EXISTS rowlock.sink (
@@ -180,11 +175,9 @@ SELECT s.topic, s.mode, coalesce(s.target_topic, s.target_table::text) AS target
 FROM rowlock.sink AS s
 WHERE s.active
 ORDER BY s.topic, s.id;
-COMMENT ON VIEW rowlock.v_sinks IS 'The topics that the nodes copy into this database';
 
 CREATE OR REPLACE VIEW rowlock.v_sink_parked AS
 SELECT p.id, s.topic, coalesce(s.target_topic, s.target_table::text) AS target, p.partition, p.record_offset, p.key, p.value,
     p.parked_at, p.reason, p.message
 FROM rowlock.sink_parked AS p JOIN rowlock.sink AS s ON s.id = p.sink_id
 ORDER BY p.id;
-COMMENT ON VIEW rowlock.v_sink_parked IS 'The records that a sink cannot store';

@@ -184,7 +184,6 @@ FROM rowlock.inbox AS i, LATERAL (
     SELECT pg_catalog.min(id) AS id, pg_catalog.count(*) AS records FROM rowlock.inbox_record WHERE sink_id = i.sink_id
     GROUP BY coalesce(key_hash, pg_catalog.int8send(id))) AS k,
     LATERAL (SELECT * FROM rowlock.inbox_record WHERE id = k.id LIMIT 1) AS r;
-COMMENT ON VIEW rowlock.v_inbox_keys IS 'The first record of each key in an inbox, and each record without a key';
 
 CREATE OR REPLACE VIEW rowlock.v_inboxes AS
 SELECT i.name, i.topic, s.topic IS NOT NULL AS is_open, r.*, s.lag, s.problem, i.max_attempts, i.backoff, i.dead_letter_topic, i.from_group,
@@ -195,7 +194,6 @@ FROM rowlock.inbox AS i LEFT JOIN rowlock.v_sinks AS s ON s.target = 'inbox ' ||
         pg_catalog.count(last_error) FILTER (WHERE due < 'infinity') AS waiting_keys, pg_catalog.count(*) FILTER (WHERE due = 'infinity') AS held_keys
     FROM rowlock.inbox_record WHERE sink_id = i.sink_id) AS r
 ORDER BY i.name;
-COMMENT ON VIEW rowlock.v_inboxes IS 'The inboxes of this database';
 
 -- The file of each partition that has had rows. A partitioned table has no file of its own.
 CREATE TABLE IF NOT EXISTS rowlock.table_file (

@@ -39,11 +39,19 @@ class DatabaseRoutineTest extends InboxFixture {
     void aChangedScriptHasANewRevisionAndKeepsLaterFunctions() {
         assertThat(InstallScript.REVISION + ": " + (InstallScript.text() + InstallScript.forCluster()).hashCode())
                 .as("Raise InstallScript.REVISION, and then update this text")
-                .isEqualTo("1: -856581134");
+                .isEqualTo("2: 436274537");
         assertThatThrownBy(() -> shop.own(
                         "CREATE OR REPLACE FUNCTION rowlock.sql_revision() RETURNS integer LANGUAGE sql AS 'SELECT 999';"
                                 + InstallScript.text()))
                 .hasMessageContaining("functions of a later release");
+    }
+
+    @Test
+    void everyViewAndColumnHasAComment() throws SQLException {
+        assertThat(shop.query("""
+                SELECT relname || '.' || attname FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid
+                WHERE relnamespace = 'rowlock'::regnamespace AND relkind = 'v' AND starts_with(relname, 'v_')
+                    AND (obj_description(attrelid, 'pg_class') IS NULL OR col_description(attrelid, attnum) IS NULL)""")).isEmpty();
     }
 
     @ParameterizedTest

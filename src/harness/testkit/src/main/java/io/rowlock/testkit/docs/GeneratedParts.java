@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /** A page of the documentation of which some parts are written by tests: those between {@code generated} and {@code end} marks. */
 public final class GeneratedParts {
     private static final Pattern PART =
-            Pattern.compile("(<!-- generated: ([a-z-]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
+            Pattern.compile("(<!-- generated: ([a-z_-]+) -->\n).*?(<!-- end -->)", Pattern.DOTALL);
 
     private final Path page;
     private final String text;
