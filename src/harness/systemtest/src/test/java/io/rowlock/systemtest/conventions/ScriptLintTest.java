@@ -24,9 +24,17 @@ class ScriptLintTest {
     private static final Path SOURCES = ProjectLayout.root().resolve("src/harness/systemtest/src/test");
     private static final String DEV_UI = "src/libraries/quarkus/deployment/src/main/resources/dev-ui";
     private static final String CONSOLE = "src/operations/http/src/main/resources/console";
+    private static final String SITE = "src/harness/site";
 
     @ParameterizedTest
-    @ValueSource(strings = {"python/member.py", "python/secured.py", "python/transactions.py", "python/registry.py"})
+    @ValueSource(
+            strings = {
+                "python/member.py",
+                "python/secured.py",
+                "python/transactions.py",
+                "python/registry.py",
+                "../../../site/hooks.py"
+            })
     void ruffAccepts(String script) {
         RequiredTool.isThere(RequiredTool.isOnPath("ruff"), "ruff", "conda-forge or PyPI: ruff");
         String file = SOURCES.resolve(script).toString();
@@ -93,7 +101,7 @@ class ScriptLintTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {DEV_UI, CONSOLE})
+    @ValueSource(strings = {DEV_UI, CONSOLE, SITE})
     void eslintAcceptsBrowserCode(String directory) {
         Path installed = NpmClient.install("eslint", "eslint", "9.39.5").installed();
         List<String> command = List.of(
@@ -129,7 +137,8 @@ class ScriptLintTest {
         assertThat(result.out().lines())
                 .as("the files that tsconfig.json includes")
                 .containsAll(scriptsIn(DEV_UI))
-                .containsAll(scriptsIn(CONSOLE));
+                .containsAll(scriptsIn(CONSOLE))
+                .containsAll(scriptsIn(SITE));
     }
 
     private static List<String> scriptsIn(String directory) throws IOException {
