@@ -63,8 +63,9 @@ class GrowthTest {
         shell(
                 "printf 'one\\ntwo\\nthree\\n' | rowlock produce greetings && rowlock consume greetings --group readers --max-records 2");
         shell("rowlock sql \"SELECT rowlock.consume('billing', 'greetings', 0, 0)\"");
-        shell(steps.get(0));
+        assertThat(shell("rowlock sql --dump early.dump 2>&1 || ls")).contains("Stop it").doesNotContain("early.dump");
         first.stop();
+        shell(steps.get(0));
 
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"))) {
             PostgresAccess database = OutboxDatabase.createEmpty(postgres.access(), "cluster");
@@ -78,7 +79,7 @@ class GrowthTest {
             settings.put("rowlock.object-storage.backup-interval", "5s");
             for (RowlockProcess node : nodes) {
                 settings.forEach(node::set);
-                node.start();
+                startSecured(node);
             }
             assertThat(shell(steps.get(2))).contains("No problems");
 
@@ -92,7 +93,7 @@ class GrowthTest {
                     .isEqualTo("three\n");
             assertThat(shell("rowlock sql \"SELECT rowlock.consume('billing', 'greetings', 0, 0) AS again\" --json"))
                     .contains("false");
-            first.start();
+            startSecured(first);
             BackupWait.awaitCurrent(database);
             assertThat(shell("rowlock restore --from " + home.resolve("bucket").toUri() + " --drill drill"))
                     .contains("The drill has passed");
@@ -101,6 +102,15 @@ class GrowthTest {
                             () -> assertThat(shell("rowlock doctor || true")).contains("No problems"));
             stop();
         }
+    }
+
+    /** {@code start} would wait for a plaintext listener. */
+    private static void startSecured(RowlockProcess node) {
+        int seen = node.standardOutput().length();
+        node.launch();
+        Wait.await("the node serves")
+                .until(() -> !node.isAlive() || node.standardOutput().indexOf("serves Kafka clients", seen) >= 0);
+        assertThat(node.isAlive()).isTrue();
     }
 
     /** Returns the nodes' settings, and writes the administrator's. */

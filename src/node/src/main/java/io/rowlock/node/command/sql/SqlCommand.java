@@ -70,6 +70,13 @@ public final class SqlCommand implements Callable<Integer> {
             description = "Print the variables that psql and drivers need, with the password, for eval.")
     boolean printVariables;
 
+    @Option(
+            names = "--dump",
+            paramLabel = "FILE",
+            description = "Write the embedded PostgreSQL of a stopped node to this file, for pg_restore. Needs pg_dump.")
+    @Nullable
+    Path dump;
+
     /** Settings, and the SQL, which may start with a comment and so look like an option. */
     @Unmatched
     List<String> arguments = new ArrayList<>();
@@ -84,10 +91,16 @@ public final class SqlCommand implements Callable<Integer> {
             List<String> scripts = new ArrayList<>(command == null ? List.of() : List.of(command));
             List<String> settings = new ArrayList<>();
             arguments.forEach(argument -> (isSetting(argument) ? settings : scripts).add(argument));
-            if (scripts.size() + (file == null ? 0 : 1) + (printVariables ? 1 : 0) > 1) {
-                throw CommandException.usage("Give only one of SQL, --file and --env, and put the SQL in quotes.");
+            if (scripts.size() + (file == null ? 0 : 1) + (printVariables ? 1 : 0) + (dump == null ? 0 : 1) > 1) {
+                throw CommandException.usage("Give only one of SQL, --file, --env and --dump, and put the SQL in quotes.");
             }
-            ClusterDatabase database = ClusterDatabase.of(NodeConfigReader.read(SettingArguments.apply(settings)));
+            NodeConfigReader.Result config = NodeConfigReader.read(SettingArguments.apply(settings));
+            if (dump != null) {
+                EmbeddedDump.write(config, dump);
+                terminal.note("Wrote " + dump + ". If the node starts on its embedded PostgreSQL again, take a new dump.");
+                return 0;
+            }
+            ClusterDatabase database = ClusterDatabase.of(config);
             if (printVariables) {
                 print(database.exports());
             } else if (file != null) {
