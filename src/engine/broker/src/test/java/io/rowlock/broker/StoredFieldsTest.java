@@ -2,6 +2,7 @@ package io.rowlock.broker;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.cluster.backup.AuditState;
 import io.rowlock.broker.cluster.backup.BackupProblem;
@@ -22,6 +23,7 @@ import io.rowlock.broker.cluster.feature.NodeFeatures;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.GroupOverrides;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
@@ -48,6 +50,7 @@ import io.rowlock.broker.erasure.DeletionState;
 import io.rowlock.broker.link.acl.RemovedDenies;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.broker.security.acl.AclSet;
+import io.rowlock.broker.security.declaration.Owners;
 import io.rowlock.broker.security.quota.ClientQuotas;
 import io.rowlock.broker.security.quota.QuotaEntity;
 import io.rowlock.broker.security.quota.QuotaKey;
@@ -126,6 +129,7 @@ class StoredFieldsTest {
         BackupState state =
                 new BackupState(MANIFEST, 1, 2, 3, "s3://b", "late", new AuditState("k", Set.of(PARTITION)));
         List<String> value = fields(
+                constant(BackupState.class, "VALUE"),
                 "manifest=" + MANIFEST_TEXT,
                 "timeline=1",
                 "recoverableAt=2",
@@ -144,7 +148,8 @@ class StoredFieldsTest {
     @Test
     void backupProblem() {
         List<BackupProblem> problems = List.of(new BackupProblem("orders", "late"), BackupProblem.ofCluster("full"));
-        List<String> value = fields("topic=orders", "text=late", "topic=", "text=full");
+        List<String> value =
+                fields(constant(BackupProblem.class, "VALUE"), "topic=orders", "text=late", "topic=", "text=full");
         BackupProblem.store(entries, BackupState.NONE, "", problems);
 
         assertExtensible(kind(BackupProblem.class, "STORED"), LATEST, value, problems);
@@ -158,7 +163,7 @@ class StoredFieldsTest {
         assertExtensible(
                 DeletedRecords.STORED,
                 partitionKey(),
-                fields("beforeOffset=7", "leaderEpoch=2"),
+                fields(constant(DeletedRecords.class, "VALUE"), "beforeOffset=7", "leaderEpoch=2"),
                 Map.of(PARTITION, deleted));
     }
 
@@ -170,7 +175,7 @@ class StoredFieldsTest {
     }
 
     private static List<String> partitionKey() {
-        return fields("topicId=" + A, "partition=3");
+        return fields(constant(PartitionId.class, "FIELDS"), "topicId=" + A, "partition=3");
     }
 
     @Test
@@ -179,8 +184,10 @@ class StoredFieldsTest {
         ProducerIdFloor.set(entries, 6);
         BalancerState.turnOnByDefault(entries);
 
-        assertExtensible(ManifestAdoption.STORED, LATEST, fields("keepUntil=5"), 5L);
-        assertExtensible(ProducerIdFloor.STORED, LATEST, fields("floor=6"), 6L);
+        assertExtensible(
+                ManifestAdoption.STORED, LATEST, fields(constant(ManifestAdoption.class, "VALUE"), "keepUntil=5"), 5L);
+        assertExtensible(
+                ProducerIdFloor.STORED, LATEST, fields(constant(ProducerIdFloor.class, "VALUE"), "floor=6"), 6L);
         assertExtensible(BalancerState.ON_BY_DEFAULT, List.of("enabled"), List.of(), true);
         assertThat(MetadataEntries.NONE.get(ManifestAdoption.STORED)).isZero();
         assertThat(MetadataEntries.NONE.get(ProducerIdFloor.STORED)).isZero();
@@ -194,7 +201,11 @@ class StoredFieldsTest {
         assertExtensible(
                 RestoreOrigin.STORED,
                 LATEST,
-                fields("clusterId=c", "manifest=" + MANIFEST_TEXT, "finished=true"),
+                fields(
+                        constant(RestoreOrigin.class, "VALUE"),
+                        "clusterId=c",
+                        "manifest=" + MANIFEST_TEXT,
+                        "finished=true"),
                 Optional.of(origin));
     }
 
@@ -214,12 +225,14 @@ class StoredFieldsTest {
                 7);
         Refusal refusal = new Refusal(MoveReason.RACK, "why not", 8, "orders", 9);
         BalancerState.NONE.next(Set.of(2, 1), List.of(move), List.of(refusal)).storeIn(entries);
-        List<String> moveKey = fields("type=move", "number=4");
+        List<String> moveKey = fields(constant(BalancerMove.class, "KEY"), "type=move", "number=4");
         Map<List<String>, List<String>> rows = new HashMap<>(Map.of(
                 List.of("status"),
-                fields("sequence=1", "evenedNodes=1,2"),
+                fields(constant(BalancerState.class, "STATUS_VALUE"), "sequence=1", "evenedNodes=1,2"),
                 moveKey,
                 fields(
+                        constant(BalancerMove.class, "VALUE"),
+                        moveKey,
                         "state=done",
                         "reason=dead-node",
                         "explanation=why",
@@ -231,8 +244,9 @@ class StoredFieldsTest {
                         "bytes=5",
                         "startedAt=6",
                         "endedAt=7"),
-                fields("type=refusal", "position=0"),
+                fields(constant(Refusal.class, "KEY"), "type=refusal", "position=0"),
                 fields(
+                        constant(Refusal.class, "VALUE"),
                         "state=refused",
                         "reason=rack",
                         "explanation=why not",
@@ -254,11 +268,14 @@ class StoredFieldsTest {
         demotion.store(entries, 1);
 
         assertExtensible(
-                Demotion.STORED, nodeKey(), fields("cause=FULL_DISK", "count=2", "active=true"), Map.of(1, demotion));
+                Demotion.STORED,
+                nodeKey(),
+                fields(constant(Demotion.class, "VALUE"), "cause=FULL_DISK", "count=2", "active=true"),
+                Map.of(1, demotion));
     }
 
     private static List<String> nodeKey() {
-        return fields("nodeId=1");
+        return fields(constant(NodeInfo.class, "KEY"), "nodeId=1");
     }
 
     @Test
@@ -268,8 +285,16 @@ class StoredFieldsTest {
         entries.all = MetadataEntries.NONE;
         FeatureRules.onRegistered(entries, 1, 9, declared);
 
-        assertExtensible(FeatureLevels.FINALIZED, fields("feature=a"), fields("level=2"), levels);
-        assertRows("node-features", Map.of(nodeKey(), fields("brokerEpoch=9", "upgrade=AUTO", "feature=a=2")));
+        assertExtensible(
+                FeatureLevels.FINALIZED,
+                fields(constant(FeatureLevels.class, "KEY"), "feature=a"),
+                fields(constant(FeatureLevels.class, "VALUE"), "level=2"),
+                levels);
+        assertRows(
+                "node-features",
+                Map.of(
+                        nodeKey(),
+                        fields(constant(NodeFeatures.class, "VALUE"), "brokerEpoch=9", "upgrade=AUTO", "feature=a=2")));
         NodeInfo node = new NodeInfo(1, 9, A, null, Map.of(), NodeState.ACTIVE);
         assertThat(call(NodeFeatures.class, "of", node, entries)).isEqualTo(declared);
     }
@@ -283,7 +308,11 @@ class StoredFieldsTest {
         assertThat(stored(
                         AuthenticatingNodes.ANY,
                         nodeKey(),
-                        fields("allowIfNoAcl=false", "superUser=User:a", "superUser=User:b")))
+                        fields(
+                                constant(AuthenticatingNodes.class, "VALUE"),
+                                "allowIfNoAcl=false",
+                                "superUser=User:a",
+                                "superUser=User:b")))
                 .isTrue();
         assertThat(AuthenticatingNodes.in(entries.all)).containsExactly(1);
     }
@@ -293,8 +322,16 @@ class StoredFieldsTest {
         GroupOverrides.replace(entries, Map.of("g", Map.of("s", "v")));
         Subscriptions.replace(entries, "n", Map.of("s", "v"));
 
-        assertRows("group-config", Map.of(fields("groupId=g", "setting=s"), fields("value=v")));
-        assertRows("client-metrics", Map.of(fields("subscription=n", "setting=s"), fields("value=v")));
+        assertRows(
+                "group-config",
+                Map.of(
+                        fields(constant(GroupOverrides.class, "KEY"), "groupId=g", "setting=s"),
+                        fields(constant(GroupOverrides.class, "VALUE"), "value=v")));
+        assertRows(
+                "client-metrics",
+                Map.of(
+                        fields(constant(Subscriptions.class, "KEY"), "subscription=n", "setting=s"),
+                        fields(constant(Subscriptions.class, "VALUE"), "value=v")));
         assertThat(GroupOverrides.of(entries).valuesOf("g")).isEqualTo(Map.of("s", "v"));
         assertThat(Subscriptions.in(entries).valuesOf("n")).isEqualTo(Map.of("s", "v"));
     }
@@ -307,8 +344,8 @@ class StoredFieldsTest {
 
         assertThat(stored(
                         CopyHistory.STORED,
-                        fields("copyId=" + A, "partition=3"),
-                        fields("tombstonesKeptUntil=9", "epoch=1 2 3 4 5")))
+                        fields(constant(CopyHistory.class, "KEY"), "copyId=" + A, "partition=3"),
+                        fields(constant(CopyHistory.class, "VALUE"), "tombstonesKeptUntil=9", "epoch=1 2 3 4 5")))
                 .isEqualTo(Map.of(key, history));
     }
 
@@ -318,11 +355,13 @@ class StoredFieldsTest {
                 new LinkDefinition("dr", LinkDefinition.Mode.FAILED_OVER, "c", Map.of("b", "2", "a", "1"));
         link.storeIn(entries);
 
-        List<String> key = fields("link=dr");
+        List<String> key = fields(constant(LinkDefinition.class, "KEY"), "link=dr");
         assertThat(stored(
                         LinkDefinition.STORED,
                         key,
                         fields(
+                                constant(LinkDefinition.class, "VALUE"),
+                                key,
                                 "mode=failed-over",
                                 "sourceClusterId=c",
                                 "setting=a",
@@ -340,8 +379,9 @@ class StoredFieldsTest {
         assertRows(
                 "link-removed-deny",
                 Map.of(
-                        fields("link=dr", "aclId=" + id),
+                        fields(constant(RemovedDenies.class, "KEY"), "link=dr", "aclId=" + id),
                         fields(
+                                constant(RemovedDenies.class, "VALUE"),
                                 "removedAt=5",
                                 "aclKey=TOPIC",
                                 "aclKey=LITERAL",
@@ -357,8 +397,9 @@ class StoredFieldsTest {
         Divergence divergence = new Divergence("orders", A, 5, List.of(6L, 7L), List.of(8, 9));
         Divergence.storeRestored(entries, Map.of(A, divergence));
 
-        List<String> key = fields("topicId=" + A, "restoredAt=5");
-        List<String> value = fields("ends=6,7", "firstEpochs=8,9", "topic=orders");
+        List<String> key = fields(constant(Divergence.class, "KEY"), "topicId=" + A, "restoredAt=5");
+        List<String> value =
+                fields(constant(Divergence.class, "VALUE"), key, "ends=6,7", "firstEpochs=8,9", "topic=orders");
         assertExtensible(Divergence.RESTORED, key, value, Map.of(A, List.of(divergence)));
         assertThat(decoded(Divergence.RESTORED, key, value.subList(0, 2)))
                 .isEqualTo(Map.of(A, List.of(new Divergence("", A, 5, List.of(6L, 7L), List.of(8, 9)))));
@@ -376,8 +417,9 @@ class StoredFieldsTest {
                         new AffectedNames(AffectedNames.Kind.GROUP, "Groups", List.of(), 1)));
         Loss.store(entries, List.of(loss));
 
-        List<String> key = fields("id=" + loss.id());
+        List<String> key = fields(constant(Loss.class, "KEY"), "id=" + loss.id());
         List<String> value = fields(
+                constant(Loss.class, "VALUE"),
                 "origin=o",
                 "topic=orders",
                 "message=gone",
@@ -402,7 +444,7 @@ class StoredFieldsTest {
         ClusterSecret first = (ClusterSecret) call(ClusterSecret.class, "decode", "AQ==");
         ClusterSecret second = (ClusterSecret) call(ClusterSecret.class, "decode", "Ag==");
         ClusterSecrets.storeIfAbsent(entries, first);
-        List<String> current = fields("secret=AQ==");
+        List<String> current = fields(constant(ClusterSecrets.class, "SECRET_VALUE"), "secret=AQ==");
         ClusterSecrets before =
                 stored(ClusterSecrets.STORED, List.of("current"), current).orElseThrow();
         ClusterSecrets after = before.next(() -> second, 5);
@@ -416,7 +458,7 @@ class StoredFieldsTest {
                         List.of("other"),
                         List.of("Ag=="),
                         List.of("version"),
-                        fields("rotatedAt=5", "stage=PREPARED")));
+                        fields(constant(ClusterSecrets.class, "VERSION_VALUE"), "rotatedAt=5", "stage=PREPARED")));
         assertThat(entries.get(ClusterSecrets.STORED)).contains(after);
     }
 
@@ -429,6 +471,7 @@ class StoredFieldsTest {
                 RestoredRights.STORED,
                 LATEST,
                 fields(
+                        constant(RestoredRights.class, "VALUE"),
                         "seenVersion=1",
                         "verifiedVersion=2",
                         "sourceVersion=3",
@@ -443,11 +486,17 @@ class StoredFieldsTest {
         DeletedName name = new DeletedName("orders", A, 1, 2, new TopicStart(3, List.of(4L, 5L)));
         DeletedName.store(entries, List.of(name));
 
-        List<String> key = fields("topic=orders");
+        List<String> key = fields(constant(DeletedName.class, "KEY"), "topic=orders");
         assertExtensible(
                 DeletedName.STORED,
                 key,
-                fields("formerId=" + A, "deletedAt=1", "restorableUntil=2", "nextStart=3,4,5"),
+                fields(
+                        constant(DeletedName.class, "VALUE"),
+                        key,
+                        "formerId=" + A,
+                        "deletedAt=1",
+                        "restorableUntil=2",
+                        "nextStart=3,4,5"),
                 Map.of("orders", name));
     }
 
@@ -467,11 +516,13 @@ class StoredFieldsTest {
                         new TopicRestore.Status(TopicRestore.Phase.COPYING, 0, "", 0))
                 .store(entries, status);
 
-        List<String> key = fields("topic=orders");
+        List<String> key = fields(constant(TopicRestore.class, "KEY"), "topic=orders");
         assertExtensible(
                 TopicRestore.STORED,
                 key,
                 fields(
+                        constant(TopicRestore.class, "VALUE"),
+                        key,
                         "topicId=" + A,
                         "formerId=" + B,
                         "source=s",
@@ -496,6 +547,7 @@ class StoredFieldsTest {
                 ends.isEmpty() ? List.of() : List.of(ends.split(",", -1)),
                 new TreeMap<>(Map.of(3L, 4L, 5L, 6L)));
         List<String> value = fields(
+                constant(DeletionState.class, "VALUE"),
                 "finalBefore=1",
                 "erasedBefore=2",
                 "waitsFor=w",
@@ -507,7 +559,8 @@ class StoredFieldsTest {
                 "erasedBefore=6");
 
         assertThat(call(state, "encode")).isEqualTo(value);
-        assertThat(decoded(DeletionState.STORED, fields("scope=trim"), value)).isEqualTo(Map.of("trim", state));
+        assertThat(decoded(DeletionState.STORED, fields(constant(DeletionState.class, "KEY"), "scope=trim"), value))
+                .isEqualTo(Map.of("trim", state));
     }
 
     @Test
@@ -517,7 +570,11 @@ class StoredFieldsTest {
             call(sessions, "add", entries, create(type("gateway.SessionTokens$Session"), "eve", expiry), 0L);
         }
 
-        assertRows("ended-session", Map.of(fields("user=eve"), fields("expiresAt=5", "expiresAt=6")));
+        assertRows(
+                "ended-session",
+                Map.of(
+                        fields(constant(sessions, "KEY"), "user=eve"),
+                        fields(constant(sessions, "VALUE"), "expiresAt=5", "expiresAt=6")));
     }
 
     @Test
@@ -528,6 +585,7 @@ class StoredFieldsTest {
 
     private static List<String> aclKey() {
         return fields(
+                constant(Acl.class, "KEY"),
                 "resourceType=TOPIC",
                 "patternType=LITERAL",
                 "resourceName=orders",
@@ -545,8 +603,13 @@ class StoredFieldsTest {
 
         assertExtensible(
                 ClientQuotas.KIND,
-                fields("user==eve", "clientId=*", "ip=", "quota=producer_byte_rate"),
-                fields("limit=20.0"),
+                fields(
+                        constant(ClientQuotas.class, "KEY"),
+                        "user==eve",
+                        "clientId=*",
+                        "ip=",
+                        "quota=producer_byte_rate"),
+                fields(constant(ClientQuotas.class, "VALUE"), "limit=20.0"),
                 new ClientQuotas(Map.of(entity, limits)));
         assertThat(decoded(ClientQuotas.KIND, List.of("", "", "", "of_a_later_release"), List.of())
                         .byEntity())
@@ -555,9 +618,15 @@ class StoredFieldsTest {
 
     @Test
     void scramCredential() {
-        ScramAlgorithm algorithm = ScramAlgorithm.values()[0];
-        List<String> key = fields("user=eve", "mechanism=" + algorithm.mechanismName());
-        List<String> value = fields("iterations=4096", "salt=AQ==", "storedKey=Ag==", "serverKey=Aw==");
+        ScramAlgorithm algorithm = ScramAlgorithm.SHA_256;
+        List<String> key =
+                fields(constant(ScramUsers.class, "KEY"), "user=eve", "mechanism=" + algorithm.mechanismName());
+        List<String> value = fields(
+                call(ScramCredential.class, "layout", algorithm),
+                "iterations=4096",
+                "salt=AQ==",
+                "storedKey=Ag==",
+                "serverKey=Aw==");
         ScramCredential credential = (ScramCredential)
                 create(ScramCredential.class, algorithm, 4096, new byte[] {1}, new byte[] {2}, new byte[] {3});
 
@@ -579,14 +648,17 @@ class StoredFieldsTest {
         call(decoys, "createKeyIfMissing", entries);
 
         Object secret = entries.get(kind(decoys, "KEY"));
-        assertExtensible(kind(decoys, "KEY"), List.of("key"), fields("secret=" + secret), secret);
+        assertExtensible(
+                kind(decoys, "KEY"), List.of("key"), fields(constant(decoys, "VALUE"), "secret=" + secret), secret);
     }
 
     @Test
     void delegationToken() {
         DelegationToken token = new DelegationToken("t", "eve", "bob", List.of("r", "s"), 1, 2, 3);
-        List<String> key = fields("id=t");
+        List<String> key = fields(constant(DelegationToken.class, "KEY"), "id=t");
         List<String> value = fields(
+                constant(DelegationToken.class, "VALUE"),
+                key,
                 "owner=eve",
                 "requester=bob",
                 "issuedAt=1",
@@ -598,6 +670,31 @@ class StoredFieldsTest {
         assertThat(call(token, "encode")).isEqualTo(value);
         assertThat(((DelegationTokens) decoded(kind(DelegationTokens.class, "KIND"), key, value)).all())
                 .containsExactly(token);
+    }
+
+    @Test
+    void owners() {
+        fields(constant(Owners.class, "NAME_KEY"), "name=orders");
+        fields(constant(Owners.class, "OWNER_VALUE"), "owner=shop");
+        fields(constant(Owners.class, "REVISION_VALUE"), "revision=7");
+    }
+
+    @Test
+    void linkFindingsAndGroupSettings() {
+        fields(
+                constant(type("link.control.LastingFindings"), "VALUE"),
+                "subject=a",
+                "message=b",
+                "subject=c",
+                "message=d");
+        fields(constant(type("link.control.GroupSettingsSync"), "KEY"), "link=dr", "groupId=g");
+        fields(constant(type("link.control.GroupSettingsSync"), "VALUE"), "setting=a=1", "setting=b=x=", "setting=c=");
+    }
+
+    @Test
+    void aMissingFieldIsNamed() {
+        assertThatThrownBy(() -> decoded(DeletedRecords.STORED, partitionKey(), List.of("7")))
+                .hasMessageContaining("leaderEpoch");
     }
 
     @Test
@@ -676,11 +773,26 @@ class StoredFieldsTest {
         return Stream.concat(value.stream(), Stream.of("later")).toList();
     }
 
-    /** Returns the stored list of fields that are given as {@code name=text}. */
-    private static List<String> fields(String... named) {
-        return Stream.of(named)
+    private static List<String> fields(Object layout, String... named) {
+        return checked((Layout<?>) layout, List.of(), named);
+    }
+
+    private static List<String> fields(Object layout, List<String> key, String... named) {
+        return checked((Layout<?>) layout, key, named);
+    }
+
+    /** Returns the stored list of fields that are given as {@code name=text}, and asserts that the layout has them in this order. */
+    private static <T> List<String> checked(Layout<T> layout, List<String> key, String... named) {
+        List<String> stored = Stream.of(named)
                 .map(field -> field.substring(field.indexOf('=') + 1))
                 .toList();
+        T decoded = layout.decode(key, stored);
+        assertThat(layout.names(decoded))
+                .isEqualTo(Stream.of(named)
+                        .map(field -> field.substring(0, field.indexOf('=')))
+                        .toList());
+        assertThat(layout.encode(decoded)).isEqualTo(stored);
+        return stored;
     }
 
     // Many kinds are private to their packages, which are in several modules.

@@ -1,8 +1,11 @@
 package io.rowlock.broker.erasure;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -10,7 +13,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /**
  * How far the deletions of one scope are final. A scope is {@link #TOPICS}, {@link #TRIMS}, or the id of a topic for its tombstones.
@@ -33,11 +35,19 @@ public record DeletionState(
     public static final String TOPICS = "topic";
     public static final String TRIMS = "trim";
 
-    /** {@code [scope] -> [final, erased, waits for, location, ends, generation, time, generation, time...]}. */
-    public static final EntryKind<Map<String, DeletionState>> STORED = new EntryKind<>(
-            "deletion",
-            rows -> rows.entrySet().stream()
-                    .collect(Collectors.toUnmodifiableMap(row -> row.getKey().get(0), row -> decode(row.getValue()))));
+    private static final Layout<String> KEY = Layout.of("scope", TEXT);
+
+    private static final Layout<DeletionState> VALUE = Layout.of(f -> new DeletionState(
+            f.field("finalBefore", LONG, DeletionState::finalBefore),
+            f.field("erasedBefore", LONG, DeletionState::erasedBefore),
+            f.field("waitsFor", TEXT, DeletionState::waitsFor),
+            f.field("location", TEXT, DeletionState::location),
+            f.field("ends", TEXT.list(), DeletionState::ends),
+            new TreeMap<>(f.map(Layout.pair("generation", LONG, "erasedBefore", LONG), DeletionState::uncollected))));
+
+    /** By scope. */
+    public static final EntryKind<Map<String, DeletionState>> STORED =
+            new EntryKind<>("deletion", rows -> VALUE.decodeAll(KEY, rows));
 
     private static final int UNCOLLECTED_MAX = 16;
 
@@ -48,25 +58,8 @@ public record DeletionState(
                 : new DeletionState(-1, -1, "", location, List.of(), new TreeMap<>());
     }
 
-    private static DeletionState decode(List<String> row) {
-        NavigableMap<Long, Long> uncollected = new TreeMap<>();
-        for (int i = 5; i < row.size(); i += 2) {
-            uncollected.put(Long.valueOf(row.get(i)), Long.valueOf(row.get(i + 1)));
-        }
-        return new DeletionState(
-                Long.parseLong(row.get(0)),
-                Long.parseLong(row.get(1)),
-                row.get(2),
-                row.get(3),
-                row.get(4).isEmpty() ? List.of() : List.of(row.get(4).split(",", -1)),
-                uncollected);
-    }
-
     List<String> encode() {
-        List<String> row = new ArrayList<>(List.of(
-                Long.toString(finalBefore), Long.toString(erasedBefore), waitsFor, location, String.join(",", ends)));
-        uncollected.forEach((generation, time) -> row.addAll(List.of(generation.toString(), time.toString())));
-        return row;
+        return VALUE.encode(this);
     }
 
     DeletionState waitingFor(String obstacle) {

@@ -1,8 +1,11 @@
 package io.rowlock.broker.gateway;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
-import java.util.HashMap;
+import io.rowlock.broker.cluster.image.Layout;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -16,14 +19,16 @@ final class EndedSessions {
     /** With this many logouts, a user's sessions that expire before all of them have ended too. So no logout is ever forgotten. */
     static final int PER_USER_MAX = 100;
 
-    /** {@code [user] -> [expiry in epoch milliseconds, ...]}. */
+    private static final Layout<String> KEY = Layout.of("user", TEXT);
+    private static final Layout<NavigableSet<Long>> VALUE =
+            Layout.of(f -> new TreeSet<>(f.rest("expiresAt", LONG, all -> all)));
+
     static final EntryKind<EndedSessions> KIND = new EntryKind<>("ended-session", EndedSessions::new);
 
-    private final Map<String, NavigableSet<Long>> expiries = new HashMap<>();
+    private final Map<String, NavigableSet<Long>> expiries;
 
     EndedSessions(Map<List<String>, List<String>> rows) {
-        rows.forEach((key, value) -> expiries.put(
-                key.get(0), value.stream().map(Long::valueOf).collect(Collectors.toCollection(TreeSet::new))));
+        expiries = VALUE.decodeAll(KEY, rows);
     }
 
     boolean contains(SessionTokens.Session session) {
@@ -48,13 +53,8 @@ final class EndedSessions {
         }
         Set<List<String>> expired = stored.entrySet().stream()
                 .filter(user -> user.getValue().last() < expiredMillis)
-                .map(user -> List.of(user.getKey()))
+                .map(user -> KEY.encode(user.getKey()))
                 .collect(Collectors.toSet());
-        entries.update(
-                KIND,
-                Map.of(
-                        List.of(session.user()),
-                        own.stream().map(String::valueOf).toList()),
-                expired);
+        entries.update(KIND, Map.of(KEY.encode(session.user()), VALUE.encode(own)), expired);
     }
 }

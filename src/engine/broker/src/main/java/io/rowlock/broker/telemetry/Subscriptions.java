@@ -1,7 +1,10 @@
 package io.rowlock.broker.telemetry;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Collections;
 import java.util.HashMap;
@@ -19,7 +22,10 @@ public final class Subscriptions {
     public static final int MAX_COUNT = 100;
     public static final int MAX_NAME_BYTES = 255;
 
-    /** {@code [subscription, setting] -> [value]}. A subscription without a setting does not exist. */
+    private static final Layout<Map.Entry<String, String>> KEY = Layout.pair("subscription", TEXT, "setting", TEXT);
+    private static final Layout<String> VALUE = Layout.of("value", TEXT);
+
+    /** A subscription without a setting does not exist. */
     private static final EntryKind<Subscriptions> KIND = new EntryKind<>("client-metrics", Subscriptions::new);
 
     private final Map<String, Map<String, String>> byName = new TreeMap<>();
@@ -28,8 +34,9 @@ public final class Subscriptions {
     private @Nullable List<Subscription> compiled;
 
     private Subscriptions(Map<List<String>, List<String>> rows) {
-        rows.forEach((key, value) ->
-                byName.computeIfAbsent(key.get(0), any -> new TreeMap<>()).put(key.get(1), value.get(0)));
+        VALUE.decodeAll(KEY, rows)
+                .forEach((key, value) -> byName.computeIfAbsent(key.getKey(), any -> new TreeMap<>())
+                        .put(key.getValue(), value));
     }
 
     public static Subscriptions in(MetadataImage image) {
@@ -43,9 +50,9 @@ public final class Subscriptions {
     /** Replaces all settings of a subscription with valid ones. */
     public static void replace(EntryEditor entries, String name, Map<String, String> values) {
         Map<List<String>, List<String>> put = new HashMap<>();
-        values.forEach((setting, value) -> put.put(List.of(name, setting), List.of(value)));
+        values.forEach((setting, value) -> put.put(KEY.encode(Map.entry(name, setting)), VALUE.encode(value)));
         Set<List<String>> removed = in(entries).valuesOf(name).keySet().stream()
-                .map(setting -> List.of(name, setting))
+                .map(setting -> KEY.encode(Map.entry(name, setting)))
                 .collect(Collectors.toSet());
         entries.update(KIND, put, removed);
     }

@@ -1,11 +1,14 @@
 package io.rowlock.broker.link.acl;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.security.acl.Acl;
 import io.rowlock.protocol.acl.PatternType;
@@ -24,7 +27,13 @@ import java.util.stream.Stream;
  * The DENY rules for topics that a link's source has removed lately. An operator may delete a topic's ACLs before the topic. The copy keeps the records, and so needs these rules again.
  */
 public record RemovedDenies(String link, long nowMillis) {
-    /** {@code [link, the ACL's id] -> [time of the removal, the ACL's key...]}. */
+    private record Removal(long atMillis, List<String> aclKey) {}
+
+    private static final Layout<Map.Entry<String, String>> KEY = Layout.pair("link", TEXT, "aclId", TEXT);
+
+    private static final Layout<Removal> VALUE = Layout.of(
+            f -> new Removal(f.field("removedAt", LONG, Removal::atMillis), f.rest("aclKey", TEXT, Removal::aclKey)));
+
     private static final EntryKind<Map<List<String>, List<String>>> STORED =
             new EntryKind<>("link-removed-deny", rows -> rows);
 
@@ -38,7 +47,7 @@ public record RemovedDenies(String link, long nowMillis) {
     Stream<Acl> protecting(MetadataImage image, Set<String> topics) {
         return own(image.entries().get(STORED))
                 .filter(row -> !hasExpired(row.getValue()))
-                .map(row -> Acl.fromKey(row.getValue().subList(1, row.getValue().size())))
+                .map(row -> Acl.fromKey(VALUE.decode(row.getValue()).aclKey))
                 .flatMap(acl -> topics.stream()
                         .filter(acl::covers)
                         .map(topic -> new Acl(
@@ -62,10 +71,7 @@ public record RemovedDenies(String link, long nowMillis) {
             if (acl.permission() == Permission.DENY && acl.resourceType() == ResourceType.TOPIC) {
                 String id = UUID.nameUUIDFromBytes(String.join("\0", acl.key()).getBytes(UTF_8))
                         .toString();
-                rows.put(
-                        List.of(link, id),
-                        Stream.concat(Stream.of(Long.toString(nowMillis)), acl.key().stream())
-                                .toList());
+                rows.put(KEY.encode(Map.entry(link, id)), VALUE.encode(new Removal(nowMillis, acl.key())));
             }
         }
         entries.update(
@@ -78,10 +84,11 @@ public record RemovedDenies(String link, long nowMillis) {
     }
 
     private Stream<Map.Entry<List<String>, List<String>>> own(Map<List<String>, List<String>> rows) {
-        return rows.entrySet().stream().filter(row -> row.getKey().get(0).equals(link));
+        return rows.entrySet().stream()
+                .filter(row -> KEY.decode(row.getKey()).getKey().equals(link));
     }
 
     private boolean hasExpired(List<String> value) {
-        return nowMillis - Long.parseLong(value.get(0)) > KEPT_MILLIS;
+        return nowMillis - VALUE.decode(value).atMillis > KEPT_MILLIS;
     }
 }

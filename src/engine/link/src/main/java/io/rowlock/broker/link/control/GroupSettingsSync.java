@@ -1,11 +1,14 @@
 package io.rowlock.broker.link.control;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
 import io.rowlock.broker.cluster.image.GroupOverrides;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.link.source.LinkClient;
@@ -30,7 +33,20 @@ import java.util.stream.Stream;
  * One comparison of the settings of a link's groups with the source's. It copies what has changed in the source since the last one, so a value that an operator sets here stays until then.
  */
 final class GroupSettingsSync {
-    /** The source's values at the last comparison: {@code [link, group] -> [name=value, ...]}. */
+    private record Key(String link, String group) {}
+
+    private static final Layout<Key> KEY =
+            Layout.of(f -> new Key(f.field("link", TEXT, Key::link), f.field("groupId", TEXT, Key::group)));
+
+    /** As {@code name=value}. The value may be empty, or contain the separator. */
+    private static final FieldType<Map.Entry<String, String>> SETTING = new FieldType<>(
+            text -> Map.entry(text.substring(0, text.indexOf('=')), text.substring(text.indexOf('=') + 1)),
+            setting -> setting.getKey() + "=" + setting.getValue());
+
+    private static final Layout<Map<String, String>> VALUE =
+            Layout.of(f -> f.map(Layout.of("setting", SETTING), all -> all));
+
+    /** The source's values at the last comparison. */
     private static final EntryKind<Map<List<String>, List<String>>> SEEN =
             new EntryKind<>("link-group-config", rows -> rows);
 
@@ -52,7 +68,7 @@ final class GroupSettingsSync {
                 SEEN,
                 Map.of(),
                 entries.get(SEEN).keySet().stream()
-                        .filter(key -> key.get(0).equals(link))
+                        .filter(key -> KEY.decode(key).link.equals(link))
                         .collect(Collectors.toSet()));
     }
 
@@ -71,8 +87,8 @@ final class GroupSettingsSync {
         }
         Set<String> known = new HashSet<>(shareGroups);
         node.image().entries().get(SEEN).keySet().stream()
-                .filter(key -> key.get(0).equals(link))
-                .forEach(key -> known.add(key.get(1)));
+                .filter(key -> KEY.decode(key).link.equals(link))
+                .forEach(key -> known.add(KEY.decode(key).group));
         return SourceGroupSettings.read(client, known)
                 .thenCompose(source -> {
                     Map<String, Map<String, String>> changed = compare(source);
@@ -143,9 +159,11 @@ final class GroupSettingsSync {
     }
 
     private Map<String, String> seen(Map<List<String>, List<String>> rows, String group) {
-        return rows.getOrDefault(List.of(link, group), List.of()).stream()
-                .map(pair -> pair.split("=", 2))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        return VALUE.find(rows, key(group)).orElse(Map.of());
+    }
+
+    private List<String> key(String group) {
+        return KEY.encode(new Key(link, group));
     }
 
     private void store(EntryEditor entries, Map<String, Map<String, String>> changed) {
@@ -164,13 +182,9 @@ final class GroupSettingsSync {
                     .forEach(name -> local.compute(name, (same, value) -> values.get(name)));
             merged.put(group, local);
             if (values.isEmpty()) {
-                removed.add(List.of(link, group));
+                removed.add(key(group));
             } else {
-                put.put(
-                        List.of(link, group),
-                        values.entrySet().stream()
-                                .map(each -> each.getKey() + "=" + each.getValue())
-                                .toList());
+                put.put(key(group), VALUE.encode(values));
             }
         });
         GroupOverrides.replace(entries, merged);

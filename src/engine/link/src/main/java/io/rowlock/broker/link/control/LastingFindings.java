@@ -1,8 +1,11 @@
 package io.rowlock.broker.link.control;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.link.spi.LinkEnvironment;
 import io.rowlock.protocol.message.AlterLinkResponse.LinkFinding;
@@ -12,13 +15,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a link could not copy when it last reached its source. It is stored, because a failover may follow a restart of the coordinator. Thread-safe. */
 final class LastingFindings {
-    /** {@code [link] -> [subject, message, subject, message, ...]}. */
+    private static final Layout<LinkFinding> FINDING = Layout.of(f -> Findings.note(
+            f.field("subject", TEXT, LinkFinding::subject), f.field("message", TEXT, LinkFinding::message)));
+    private static final Layout<List<LinkFinding>> VALUE = Layout.of(f -> f.pairs(FINDING, all -> all));
+
+    /** By the name of the link. */
     private static final EntryKind<Map<List<String>, List<String>>> STORED =
             new EntryKind<>("link-findings", rows -> rows);
 
@@ -44,8 +50,7 @@ final class LastingFindings {
                 .sorted(Comparator.comparing(Findings::text))
                 .limit(FINDINGS_MAX)
                 .toList();
-        List<String> row = found.stream()
-                .flatMap(each -> Stream.of(each.subject(), each.message()))
+        List<String> row = VALUE.encode(found).stream()
                 .map(text -> text.replace('\0', ' '))
                 .toList();
         boolean lasting = found.equals(previous);
@@ -61,10 +66,8 @@ final class LastingFindings {
     }
 
     List<LinkFinding> list() {
-        List<String> row = stored();
         return Stream.concat(
-                        IntStream.range(0, row.size() / 2)
-                                .mapToObj(i -> Findings.note(row.get(2 * i), row.get(2 * i + 1))),
+                        VALUE.decode(stored()).stream(),
                         Stream.ofNullable(previous).flatMap(List::stream))
                 .map(each -> Findings.blocking(each.subject(), each.message()))
                 .distinct()

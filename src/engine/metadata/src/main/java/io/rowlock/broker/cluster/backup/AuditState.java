@@ -1,9 +1,9 @@
 package io.rowlock.broker.cluster.backup;
 
+import io.rowlock.broker.cluster.image.FieldType;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -16,23 +16,19 @@ public record AuditState(String cursor, Set<PartitionId> damaged) {
 
     public static final AuditState NONE = new AuditState("", Set.of());
 
+    private static final FieldType<PartitionId> PARTITION = FieldType.joined(':', PartitionId.FIELDS);
+
     public AuditState {
         damaged = Set.copyOf(damaged);
     }
 
     /** Each partition as its topic id, a colon and its index. */
     public List<String> damagedNames() {
-        return damaged.stream()
-                .map(id -> id.topicId() + ":" + id.index())
-                .sorted()
-                .toList();
+        return damaged.stream().map(PARTITION::format).sorted().toList();
     }
 
     /** Reverses {@link #damagedNames}. */
     public static Set<PartitionId> parse(List<String> names) {
-        return names.stream()
-                .map(name -> name.split(":", -1))
-                .map(parts -> new PartitionId(UUID.fromString(parts[0]), Integer.parseInt(parts[1])))
-                .collect(Collectors.toSet());
+        return names.stream().map(PARTITION::parse).collect(Collectors.toSet());
     }
 }

@@ -1,17 +1,18 @@
 package io.rowlock.broker.cluster.backup;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * One reason why the backup is behind or incomplete. {@link BackupState#problem} has the texts of all as one string, which {@code v_backup} shows.
@@ -23,9 +24,11 @@ public record BackupProblem(String topic, String text) {
     private static final List<String> KEY = List.of("latest");
     private static final int TEXT_LENGTH_MAX = 1_000;
 
-    /** {@code [latest] -> [topic, text, topic, text, ...]}. */
+    private static final Layout<BackupProblem> PROBLEM = Layout.of(f -> new BackupProblem(
+            f.field("topic", TEXT, BackupProblem::topic), f.field("text", TEXT, BackupProblem::text)));
+    private static final Layout<List<BackupProblem>> VALUE = Layout.of(f -> f.pairs(PROBLEM, all -> all));
     private static final EntryKind<List<BackupProblem>> STORED =
-            new EntryKind<>("backup-problem", rows -> decode(rows.getOrDefault(KEY, List.of())));
+            new EntryKind<>("backup-problem", rows -> VALUE.find(rows, KEY).orElse(List.of()));
 
     public BackupProblem {
         text = storable(text);
@@ -63,17 +66,9 @@ public record BackupProblem(String topic, String text) {
         state.withProblem(location, join(problems)).storeIn(entries);
         if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.BACKUP_PROBLEMS)
                 && !problems.equals(entries.get(STORED))) {
-            List<String> row = problems.stream()
-                    .flatMap(each -> Stream.of(each.topic, each.text))
-                    .toList();
-            entries.update(STORED, Map.of(KEY, row), Set.of());
-        }
-    }
 
-    private static List<BackupProblem> decode(List<String> row) {
-        return IntStream.range(0, row.size() / 2)
-                .mapToObj(i -> new BackupProblem(row.get(2 * i), row.get(2 * i + 1)))
-                .toList();
+            entries.update(STORED, Map.of(KEY, VALUE.encode(problems)), Set.of());
+        }
     }
 
     private static String storable(String text) {

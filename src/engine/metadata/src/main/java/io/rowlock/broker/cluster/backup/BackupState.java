@@ -1,16 +1,18 @@
 package io.rowlock.broker.cluster.backup;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.config.TieringConfigs;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,27 +37,23 @@ public record BackupState(
 
     private static final List<String> KEY = List.of("latest");
 
-    /** {@code [latest] -> [manifest, timeline, recoverable at, bytes, location, problem, cursor, damaged partitions...]}. */
-    public static final EntryKind<BackupState> STORED = new EntryKind<>("backup", rows -> decode(rows.get(KEY)));
+    private static final Layout<BackupState> VALUE = Layout.of(f -> new BackupState(
+            f.field("manifest", ManifestId.TYPE, BackupState::manifest),
+            f.field("timeline", LONG, BackupState::timeline),
+            f.field("recoverableAt", LONG, BackupState::recoverableAtMillis),
+            f.field("bytes", LONG, BackupState::bytes),
+            f.field("location", TEXT, BackupState::location),
+            f.field("problem", TEXT, BackupState::problem),
+            new AuditState(
+                    f.optional("auditCursor", TEXT, state -> state.audit.cursor(), ""),
+                    AuditState.parse(f.rest("damaged", TEXT, state -> state.audit.damagedNames())))));
+
+    public static final EntryKind<BackupState> STORED =
+            new EntryKind<>("backup", rows -> VALUE.find(rows, KEY).orElse(NONE));
 
     public BackupState(
             ManifestId manifest, long timeline, long recoverableAtMillis, long bytes, String location, String problem) {
         this(manifest, timeline, recoverableAtMillis, bytes, location, problem, AuditState.NONE);
-    }
-
-    private static BackupState decode(@Nullable List<String> row) {
-        return row == null
-                ? NONE
-                : new BackupState(
-                        Objects.requireNonNull(ManifestId.parse(row.get(0))),
-                        Long.parseLong(row.get(1)),
-                        Long.parseLong(row.get(2)),
-                        Long.parseLong(row.get(3)),
-                        row.get(4),
-                        row.get(5),
-                        row.size() > 6
-                                ? new AuditState(row.get(6), AuditState.parse(row.subList(7, row.size())))
-                                : AuditState.NONE);
     }
 
     public static BackupState in(MetadataImage image) {
@@ -86,15 +84,7 @@ public record BackupState(
 
     /** The value of the entry. */
     public Map<List<String>, List<String>> rows() {
-        Stream<String> fields = Stream.of(
-                manifest.toString(),
-                Long.toString(timeline),
-                Long.toString(recoverableAtMillis),
-                Long.toString(bytes),
-                location,
-                problem,
-                audit.cursor());
-        return Map.of(KEY, Stream.concat(fields, audit.damagedNames().stream()).toList());
+        return Map.of(KEY, VALUE.encode(this));
     }
 
     public void storeIn(EntryEditor entries) {

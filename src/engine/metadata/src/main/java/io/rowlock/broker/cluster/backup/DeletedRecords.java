@@ -1,7 +1,11 @@
 package io.rowlock.broker.cluster.backup;
 
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.Collection;
@@ -9,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -22,17 +25,12 @@ public record DeletedRecords(long beforeOffset, int leaderEpoch) {
 
     private static final DeletedRecords NONE = new DeletedRecords(0, -1);
 
-    /** {@code [topic id, partition] -> [offset, leader epoch]}. */
-    public static final EntryKind<Map<PartitionId, DeletedRecords>> STORED = new EntryKind<>(
-            "deleted-records",
-            rows -> rows.entrySet().stream()
-                    .collect(Collectors.toUnmodifiableMap(
-                            row -> new PartitionId(
-                                    UUID.fromString(row.getKey().get(0)),
-                                    Integer.parseInt(row.getKey().get(1))),
-                            row -> new DeletedRecords(
-                                    Long.parseLong(row.getValue().get(0)),
-                                    Integer.parseInt(row.getValue().get(1))))));
+    private static final Layout<DeletedRecords> VALUE = Layout.of(f -> new DeletedRecords(
+            f.field("beforeOffset", LONG, DeletedRecords::beforeOffset),
+            f.field("leaderEpoch", INT, DeletedRecords::leaderEpoch)));
+
+    public static final EntryKind<Map<PartitionId, DeletedRecords>> STORED =
+            new EntryKind<>("deleted-records", rows -> VALUE.decodeAll(PartitionId.FIELDS, rows));
 
     public static DeletedRecords in(MetadataImage image, PartitionId id) {
         return image.entries().get(STORED).getOrDefault(id, NONE);
@@ -44,7 +42,7 @@ public record DeletedRecords(long beforeOffset, int leaderEpoch) {
             DeletedRecords stored = entries.get(STORED).getOrDefault(id, NONE);
             if (next.leaderEpoch > stored.leaderEpoch
                     || (next.leaderEpoch == stored.leaderEpoch && next.beforeOffset > stored.beforeOffset)) {
-                rows.put(key(id), List.of(Long.toString(next.beforeOffset), Integer.toString(next.leaderEpoch)));
+                rows.put(PartitionId.FIELDS.encode(id), VALUE.encode(next));
             }
         });
         entries.update(STORED, rows, Set.of());
@@ -55,10 +53,7 @@ public record DeletedRecords(long beforeOffset, int leaderEpoch) {
     }
 
     public static void remove(EntryEditor entries, Collection<PartitionId> ids) {
-        entries.update(STORED, Map.of(), ids.stream().map(DeletedRecords::key).collect(Collectors.toSet()));
-    }
-
-    private static List<String> key(PartitionId id) {
-        return List.of(id.topicId().toString(), Integer.toString(id.index()));
+        entries.update(
+                STORED, Map.of(), ids.stream().map(PartitionId.FIELDS::encode).collect(Collectors.toSet()));
     }
 }

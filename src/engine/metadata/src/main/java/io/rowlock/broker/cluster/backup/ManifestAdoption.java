@@ -1,7 +1,10 @@
 package io.rowlock.broker.cluster.backup;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +18,11 @@ public final class ManifestAdoption {
 
     private static final List<String> KEY = List.of("latest");
 
-    /** {@code [latest] -> [wall time until which manifests keep unknown partitions]}. */
-    public static final EntryKind<Long> STORED = new EntryKind<>(
-            "manifest-adoption",
-            rows -> Long.parseLong(rows.getOrDefault(KEY, List.of("0")).get(0)));
+    private static final Layout<Long> VALUE = Layout.of("keepUntil", LONG);
+
+    /** The wall time until which manifests keep unknown partitions. */
+    public static final EntryKind<Long> STORED =
+            new EntryKind<>("manifest-adoption", rows -> VALUE.find(rows, KEY).orElse(0L));
 
     private ManifestAdoption() {}
 
@@ -28,6 +32,6 @@ public final class ManifestAdoption {
     }
 
     public static void keepUnknownPartitions(EntryEditor entries, long untilMillis) {
-        entries.update(STORED, Map.of(KEY, List.of(Long.toString(untilMillis))), Set.of());
+        entries.update(STORED, Map.of(KEY, VALUE.encode(untilMillis)), Set.of());
     }
 }

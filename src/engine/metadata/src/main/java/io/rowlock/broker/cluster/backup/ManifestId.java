@@ -1,6 +1,8 @@
 package io.rowlock.broker.cluster.backup;
 
+import io.rowlock.broker.cluster.image.FieldType;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 public record ManifestId(long number, long startedAtMillis, long nonce) implements Comparable<ManifestId> {
 
     public static final ManifestId NONE = new ManifestId(0, 0, 0);
+
+    static final FieldType<ManifestId> TYPE =
+            new FieldType<>(text -> Objects.requireNonNull(parse(text)), ManifestId::toString);
 
     /** Returns null unless the text is that of {@link #toString}. */
     public static @Nullable ManifestId parse(String text) {

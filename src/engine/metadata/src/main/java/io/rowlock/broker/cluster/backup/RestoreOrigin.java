@@ -1,11 +1,14 @@
 package io.rowlock.broker.cluster.backup;
 
+import static io.rowlock.broker.cluster.image.FieldType.BOOLEAN;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,15 +21,16 @@ public record RestoreOrigin(String clusterId, ManifestId manifest, boolean finis
 
     private static final List<String> KEY = List.of("latest");
 
-    /** {@code [latest] -> [cluster id, manifest, finished]}. */
-    public static final EntryKind<Optional<RestoreOrigin>> STORED = new EntryKind<>(
-            "restored-from", rows -> Optional.ofNullable(rows.get(KEY)).map(RestoreOrigin::decode));
+    private static final Layout<RestoreOrigin> VALUE = Layout.of(f -> new RestoreOrigin(
+            f.field("clusterId", TEXT, RestoreOrigin::clusterId),
+            f.field("manifest", ManifestId.TYPE, RestoreOrigin::manifest),
+            f.field("finished", BOOLEAN, RestoreOrigin::finished)));
+
+    public static final EntryKind<Optional<RestoreOrigin>> STORED =
+            new EntryKind<>("restored-from", rows -> VALUE.find(rows, KEY));
 
     public static RestoreOrigin decode(List<String> value) {
-        return new RestoreOrigin(
-                value.get(0),
-                Objects.requireNonNull(ManifestId.parse(value.get(1))),
-                Boolean.parseBoolean(value.get(2)));
+        return VALUE.decode(value);
     }
 
     /**
@@ -42,7 +46,6 @@ public record RestoreOrigin(String clusterId, ManifestId manifest, boolean finis
     }
 
     public void storeIn(EntryEditor entries) {
-        entries.update(
-                STORED, Map.of(KEY, List.of(clusterId, manifest.toString(), Boolean.toString(finished))), Set.of());
+        entries.update(STORED, Map.of(KEY, VALUE.encode(this)), Set.of());
     }
 }

@@ -1,8 +1,14 @@
 package io.rowlock.broker.cluster.balance;
 
+import static io.rowlock.broker.cluster.image.FieldType.ID;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.List;
-import java.util.UUID;
 
 /**
  * A reassignment that the balancer has started.
@@ -24,6 +30,34 @@ public record BalancerMove(
         long startedAtMillis,
         long endedAtMillis) {
 
+    static final String TYPE = "move";
+
+    private static final Layout<Long> KEY = Layout.of(f -> {
+        f.field("type", TEXT, number -> TYPE);
+        return f.field("number", LONG, number -> number);
+    });
+
+    /** The view {@code v_balancer} reads it too. */
+    static final Layout<BalancerMove> VALUE = Layout.of(f -> {
+        State state = f.field("state", FieldType.label(State.class), BalancerMove::state);
+        MoveReason reason = f.field("reason", FieldType.label(MoveReason.class), BalancerMove::reason);
+        String explanation = f.field("explanation", TEXT, BalancerMove::explanation);
+        String topic = f.field("topic", TEXT, BalancerMove::topic);
+        int index = f.field("partition", INT, move -> move.partition.index());
+        return new BalancerMove(
+                f.key(KEY, BalancerMove::number),
+                new PartitionId(f.field("topicId", ID, move -> move.partition.topicId()), index),
+                topic,
+                f.field("from", INT.list(), BalancerMove::from),
+                f.field("to", INT.list(), BalancerMove::to),
+                f.field("bytes", LONG, BalancerMove::bytes),
+                reason,
+                explanation,
+                state,
+                f.field("startedAt", LONG, BalancerMove::startedAtMillis),
+                f.field("endedAt", LONG, BalancerMove::endedAtMillis));
+    });
+
     public enum State {
         RUNNING,
         DONE,
@@ -33,7 +67,7 @@ public record BalancerMove(
         OVERRIDDEN;
 
         public String label() {
-            return Labels.of(this);
+            return FieldType.labelOf(this);
         }
     }
 
@@ -61,35 +95,5 @@ public record BalancerMove(
                 state,
                 startedAtMillis,
                 endedAtMillis);
-    }
-
-    List<String> encode() {
-        return List.of(
-                state.label(),
-                reason.label(),
-                explanation,
-                topic,
-                Integer.toString(partition.index()),
-                partition.topicId().toString(),
-                Labels.of(from),
-                Labels.of(to),
-                Long.toString(bytes),
-                Long.toString(startedAtMillis),
-                Long.toString(endedAtMillis));
-    }
-
-    static BalancerMove decode(long number, List<String> row) {
-        return new BalancerMove(
-                number,
-                new PartitionId(UUID.fromString(row.get(5)), Integer.parseInt(row.get(4))),
-                row.get(3),
-                Labels.nodes(row.get(6)),
-                Labels.nodes(row.get(7)),
-                Long.parseLong(row.get(8)),
-                Labels.constant(MoveReason.class, row.get(1)),
-                row.get(2),
-                Labels.constant(State.class, row.get(0)),
-                Long.parseLong(row.get(9)),
-                Long.parseLong(row.get(10)));
     }
 }

@@ -1,7 +1,12 @@
 package io.rowlock.broker.cluster.balance;
 
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
@@ -27,15 +32,16 @@ public final class BalancerState {
 
     public static final BalancerState NONE = new BalancerState(0, Set.of(), List.of(), List.of());
 
-    /** {@code [status] -> [sequence, evened nodes]}, {@code [move, number] -> ...} and {@code [refusal, position] -> ...}. */
+    /** Has an entry for the status, for each {@link BalancerMove} and for each {@link Refusal}. */
     public static final EntryKind<BalancerState> STORED = new EntryKind<>("balancer", BalancerState::decode);
 
     /** Has an entry if the cluster was created by a release that has a balancer. */
     public static final EntryKind<Boolean> ON_BY_DEFAULT = new EntryKind<>("balancer-default", rows -> !rows.isEmpty());
 
     private static final List<String> STATUS = List.of("status");
-    private static final String MOVE = "move";
-    private static final String REFUSAL = "refusal";
+    private static final Layout<String> KEY_TYPE = Layout.of("type", TEXT);
+    private static final Layout<Map.Entry<Long, List<Integer>>> STATUS_VALUE =
+            Layout.pair("sequence", LONG, "evenedNodes", INT.list());
 
     private final long sequence;
     private final Set<Integer> evenedNodes;
@@ -150,33 +156,29 @@ public final class BalancerState {
     }
 
     private Map<List<String>, List<String>> rows() {
-        Map<List<String>, List<String>> rows = new HashMap<>();
-        rows.put(STATUS, List.of(Long.toString(sequence), Labels.of(evenedNodes)));
-        moves.forEach(move -> rows.put(List.of(MOVE, Long.toString(move.number())), move.encode()));
+        Map<List<String>, List<String>> rows = new HashMap<>(BalancerMove.VALUE.encodeAll(moves));
+        rows.put(STATUS, STATUS_VALUE.encode(Map.entry(sequence, List.copyOf(evenedNodes))));
         for (int i = 0; i < refusals.size(); i++) {
-            rows.put(List.of(REFUSAL, Integer.toString(i)), refusals.get(i).encode());
+            rows.put(Refusal.KEY.encode(i), Refusal.VALUE.encode(refusals.get(i)));
         }
         return rows;
     }
 
     private static BalancerState decode(Map<List<String>, List<String>> rows) {
-        List<String> status = rows.get(STATUS);
+        Map.Entry<Long, List<Integer>> status = STATUS_VALUE.find(rows, STATUS).orElse(null);
         if (status == null) {
             return NONE;
         }
         List<BalancerMove> moves = new ArrayList<>();
         Map<Integer, Refusal> refusals = new TreeMap<>();
         rows.forEach((key, value) -> {
-            if (key.get(0).equals(MOVE)) {
-                moves.add(BalancerMove.decode(Long.parseLong(key.get(1)), value));
-            } else if (key.get(0).equals(REFUSAL)) {
-                refusals.put(Integer.valueOf(key.get(1)), Refusal.decode(value));
+            String type = KEY_TYPE.decode(key);
+            if (type.equals(BalancerMove.TYPE)) {
+                moves.add(BalancerMove.VALUE.decode(key, value));
+            } else if (type.equals(Refusal.TYPE)) {
+                refusals.put(Refusal.KEY.decode(key), Refusal.VALUE.decode(value));
             }
         });
-        return new BalancerState(
-                Long.parseLong(status.get(0)),
-                Set.copyOf(Labels.nodes(status.get(1))),
-                moves,
-                List.copyOf(refusals.values()));
+        return new BalancerState(status.getKey(), Set.copyOf(status.getValue()), moves, List.copyOf(refusals.values()));
     }
 }

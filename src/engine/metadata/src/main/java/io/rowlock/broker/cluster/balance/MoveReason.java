@@ -1,5 +1,7 @@
 package io.rowlock.broker.cluster.balance;
 
+import io.rowlock.broker.cluster.image.FieldType;
+
 /** Why the balancer moves a partition, in order of priority. */
 public enum MoveReason {
     RETIRING_NODE,
@@ -11,6 +13,6 @@ public enum MoveReason {
 
     /** The name that is stored and shown. */
     public String label() {
-        return Labels.of(this);
+        return FieldType.labelOf(this);
     }
 }

@@ -1,13 +1,17 @@
 package io.rowlock.broker.cluster.demotion;
 
+import static io.rowlock.broker.cluster.image.FieldType.BOOLEAN;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeIds;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,8 +28,14 @@ import org.jspecify.annotations.Nullable;
  * @param active false once the node has returned
  */
 public record Demotion(Cause cause, int count, boolean active) {
+    private static final Layout<Demotion> VALUE = Layout.of(f -> new Demotion(
+            f.field("cause", FieldType.name(Cause.class), Demotion::cause),
+            f.field("count", INT, Demotion::count),
+            f.field("active", BOOLEAN, Demotion::active)));
+
     /** By node id. */
-    public static final EntryKind<SortedMap<Integer, Demotion>> STORED = new EntryKind<>("demotion", Demotion::decode);
+    public static final EntryKind<SortedMap<Integer, Demotion>> STORED =
+            new EntryKind<>("demotion", rows -> VALUE.decodeSorted(NodeInfo.KEY, rows));
 
     private static final int COPIES_MIN = 2;
     private static final int DOUBLINGS_MAX = 5;
@@ -52,17 +62,6 @@ public record Demotion(Cause cause, int count, boolean active) {
         public String label() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
-    }
-
-    private static SortedMap<Integer, Demotion> decode(Map<List<String>, List<String>> rows) {
-        SortedMap<Integer, Demotion> all = new TreeMap<>();
-        rows.forEach((key, value) -> all.put(
-                Integer.valueOf(key.get(0)),
-                new Demotion(
-                        Cause.valueOf(value.get(0)),
-                        Integer.parseInt(value.get(1)),
-                        Boolean.parseBoolean(value.get(2)))));
-        return Collections.unmodifiableSortedMap(all);
     }
 
     /** The nodes that are demoted now, in the order of their ids. */
@@ -145,17 +144,10 @@ public record Demotion(Cause cause, int count, boolean active) {
     }
 
     public void store(EntryEditor entries, int node) {
-        entries.update(
-                STORED,
-                Map.of(key(node), List.of(cause.name(), Integer.toString(count), Boolean.toString(active))),
-                Set.of());
+        entries.update(STORED, Map.of(NodeInfo.KEY.encode(node), VALUE.encode(this)), Set.of());
     }
 
     public static void forget(EntryEditor entries, int node) {
-        entries.update(STORED, Map.of(), Set.of(key(node)));
-    }
-
-    private static List<String> key(int node) {
-        return List.of(Integer.toString(node));
+        entries.update(STORED, Map.of(), Set.of(NodeInfo.KEY.encode(node)));
     }
 }

@@ -1,6 +1,10 @@
 package io.rowlock.broker.cluster.feature;
 
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Arrays;
 import java.util.Collections;
@@ -18,13 +22,12 @@ public record FeatureLevels(Map<String, Integer> byName) {
     public static final FeatureLevels SUPPORTED = new FeatureLevels(
             Arrays.stream(Feature.values()).collect(Collectors.toMap(Feature::featureName, Feature::maxLevel)));
 
-    /** The cluster's levels: {@code [name] -> [level]}. A feature at level 0 has no entry. */
-    public static final EntryKind<FeatureLevels> FINALIZED = new EntryKind<>(
-            "feature",
-            rows -> new FeatureLevels(rows.entrySet().stream()
-                    .collect(Collectors.toMap(
-                            row -> row.getKey().get(0),
-                            row -> Integer.valueOf(row.getValue().get(0))))));
+    static final Layout<String> KEY = Layout.of("feature", TEXT);
+    static final Layout<Integer> VALUE = Layout.of("level", INT);
+
+    /** The cluster's levels. A feature at level 0 has no entry. */
+    public static final EntryKind<FeatureLevels> FINALIZED =
+            new EntryKind<>("feature", rows -> new FeatureLevels(VALUE.decodeAll(KEY, rows)));
 
     public FeatureLevels {
         byName = Collections.unmodifiableMap(new TreeMap<>(byName));

@@ -1,6 +1,7 @@
 package io.rowlock.broker.cluster.feature;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.NodeInfo;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +35,8 @@ public final class FeatureRules {
 
     /** Stores a registration's declaration, and raises the levels if they waited only for this node. */
     public static void onRegistered(EntryEditor entries, int nodeId, long brokerEpoch, NodeFeatures features) {
-        entries.update(NodeFeatures.DECLARED, Map.of(NodeFeatures.key(nodeId), features.encode(brokerEpoch)), Set.of());
+        entries.update(
+                NodeFeatures.DECLARED, Map.of(NodeInfo.KEY.encode(nodeId), features.encode(brokerEpoch)), Set.of());
         Map<Integer, NodeFeatures> nodes = declarations(entries);
         nodes.put(nodeId, features);
         raise(entries, automaticLevels(nodes.values()));
@@ -42,7 +44,7 @@ public final class FeatureRules {
 
     /** Removes a node's declaration, and raises the levels if they waited only for this node. */
     public static void onUnregistered(EntryEditor entries, int nodeId) {
-        entries.update(NodeFeatures.DECLARED, Map.of(), Set.of(NodeFeatures.key(nodeId)));
+        entries.update(NodeFeatures.DECLARED, Map.of(), Set.of(NodeInfo.KEY.encode(nodeId)));
         Map<Integer, NodeFeatures> nodes = declarations(entries);
         nodes.remove(nodeId);
         raise(entries, automaticLevels(nodes.values()));
@@ -93,7 +95,8 @@ public final class FeatureRules {
         Map<List<String>, List<String>> raised = new HashMap<>();
         levels.above(entries.get(FeatureLevels.FINALIZED))
                 .byName()
-                .forEach((name, level) -> raised.put(List.of(name), List.of(level.toString())));
+                .forEach(
+                        (name, level) -> raised.put(FeatureLevels.KEY.encode(name), FeatureLevels.VALUE.encode(level)));
         entries.update(FeatureLevels.FINALIZED, raised, Set.of());
     }
 

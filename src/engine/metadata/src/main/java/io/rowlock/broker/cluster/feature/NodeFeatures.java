@@ -1,14 +1,19 @@
 package io.rowlock.broker.cluster.feature;
 
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The features that a node declares when it registers. */
 public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
@@ -19,16 +24,20 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
     /** Stands for a registration that declared nothing, as those of release d81aebf. */
     private static final NodeFeatures UNDECLARED = new NodeFeatures(FeatureLevels.NONE, FeatureUpgrade.AUTO);
 
-    /**
-     * {@code [node id] -> [broker epoch, AUTO or MANUAL, name=level, ...]}. The trigger on {@code rowlock.node} and the view
-     * {@code v_node_features} read this layout too.
-     */
+    /** An entry's value. Its texts are parsed only if the broker epoch is current. */
+    private record Declaration(long brokerEpoch, String upgrade, List<String> features) {}
+
+    private static final FieldType<Map.Entry<String, Integer>> FEATURE =
+            FieldType.joined('=', Layout.pair("name", TEXT, "level", INT));
+
+    private static final Layout<Declaration> VALUE = Layout.of(f -> new Declaration(
+            f.field("brokerEpoch", LONG, Declaration::brokerEpoch),
+            f.field("upgrade", TEXT, Declaration::upgrade),
+            f.rest("feature", TEXT, Declaration::features)));
+
+    /** By node id. The trigger on {@code rowlock.node} and the view {@code v_node_features} read it too. */
     public static final EntryKind<Map<List<String>, List<String>>> DECLARED =
             new EntryKind<>("node-features", rows -> rows);
-
-    static List<String> key(int nodeId) {
-        return List.of(Integer.toString(nodeId));
-    }
 
     /** A declaration holds only for its broker epoch: the node may have registered again with an older release. */
     static NodeFeatures of(NodeInfo node, EntryEditor entries) {
@@ -40,31 +49,27 @@ public record NodeFeatures(FeatureLevels supported, FeatureUpgrade upgrade) {
     }
 
     private static NodeFeatures decode(NodeInfo node, Map<List<String>, List<String>> declared) {
-        List<String> value = declared.get(key(node.id()));
-        if (value == null || Long.parseLong(value.get(0)) != node.brokerEpoch()) {
+        Declaration value = VALUE.find(declared, NodeInfo.KEY.encode(node.id())).orElse(null);
+        if (value == null || value.brokerEpoch != node.brokerEpoch()) {
             return UNDECLARED;
         }
-        Map<String, Integer> levels = new HashMap<>();
-        for (String feature : value.subList(2, value.size())) {
-            String[] nameAndLevel = feature.split("=");
-            levels.put(nameAndLevel[0], Integer.valueOf(nameAndLevel[1]));
-        }
-        return new NodeFeatures(new FeatureLevels(levels), FeatureUpgrade.valueOf(value.get(1)));
+        Map<String, Integer> levels = value.features.stream()
+                .map(FEATURE::parse)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return new NodeFeatures(new FeatureLevels(levels), FeatureUpgrade.valueOf(value.upgrade));
     }
 
     /** Whether {@code entries} has a registration that was made after those in {@code other}, or of a node that it lacks. */
     public static boolean hasLaterRegistration(MetadataEntries entries, MetadataEntries other) {
         return entries.get(DECLARED).entrySet().stream().anyMatch(row -> {
             List<String> known = other.get(DECLARED).get(row.getKey());
-            return known == null
-                    || Long.parseLong(known.get(0))
-                            < Long.parseLong(row.getValue().get(0));
+            return known == null || VALUE.decode(known).brokerEpoch < VALUE.decode(row.getValue()).brokerEpoch;
         });
     }
 
     List<String> encode(long brokerEpoch) {
-        List<String> value = new ArrayList<>(List.of(Long.toString(brokerEpoch), upgrade.name()));
-        supported.byName().forEach((name, level) -> value.add(name + "=" + level));
-        return List.copyOf(value);
+        List<String> features =
+                supported.byName().entrySet().stream().map(FEATURE::format).toList();
+        return VALUE.encode(new Declaration(brokerEpoch, upgrade.name(), features));
     }
 }

@@ -1,5 +1,7 @@
 package io.rowlock.broker.cluster.image;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.group.GroupDefaults;
 import io.rowlock.broker.config.group.GroupSettings;
@@ -21,7 +23,8 @@ public final class GroupOverrides {
 
     private static final GroupOverrides NONE = new GroupOverrides(Map.of(), 0);
 
-    /** {@code [group id, setting] -> [value]}. */
+    private static final Layout<Map.Entry<String, String>> KEY = Layout.pair("groupId", TEXT, "setting", TEXT);
+    private static final Layout<String> VALUE = Layout.of("value", TEXT);
     private static final EntryKind<GroupOverrides> KIND = new EntryKind<>("group-config", GroupOverrides::decode);
 
     private record Resolved(GroupDefaults defaults, GroupSettings settings) {}
@@ -70,8 +73,8 @@ public final class GroupOverrides {
         valuesByGroup.forEach((groupId, values) -> {
             current.valuesOf(groupId).keySet().stream()
                     .filter(name -> !values.containsKey(name))
-                    .forEach(name -> removed.add(List.of(groupId, name)));
-            values.forEach((name, value) -> put.put(List.of(groupId, name), List.of(value)));
+                    .forEach(name -> removed.add(KEY.encode(Map.entry(groupId, name))));
+            values.forEach((name, value) -> put.put(KEY.encode(Map.entry(groupId, name)), VALUE.encode(value)));
         });
         entries.update(KIND, put, removed);
     }
@@ -95,8 +98,9 @@ public final class GroupOverrides {
             return NONE;
         }
         Map<String, Map<String, String>> byGroup = new HashMap<>();
-        rows.forEach((key, value) ->
-                byGroup.computeIfAbsent(key.get(0), any -> new HashMap<>()).put(key.get(1), value.get(0)));
+        VALUE.decodeAll(KEY, rows)
+                .forEach((key, value) -> byGroup.computeIfAbsent(key.getKey(), any -> new HashMap<>())
+                        .put(key.getValue(), value));
         byGroup.replaceAll((groupId, values) -> Map.copyOf(values));
         return new GroupOverrides(Map.copyOf(byGroup), rows.size());
     }

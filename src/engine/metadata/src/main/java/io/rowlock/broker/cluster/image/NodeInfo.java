@@ -1,5 +1,7 @@
 package io.rowlock.broker.cluster.image;
 
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,9 @@ public record NodeInfo(
         @Nullable String rack,
         Map<String, Endpoint> endpoints,
         NodeState state) {
+
+    /** The key of an entry about one node. */
+    public static final Layout<Integer> KEY = Layout.of("nodeId", INT);
 
     public NodeInfo {
         endpoints = Map.copyOf(endpoints);

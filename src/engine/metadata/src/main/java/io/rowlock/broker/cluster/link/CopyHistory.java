@@ -1,14 +1,16 @@
 package io.rowlock.broker.cluster.link;
 
+import static io.rowlock.broker.cluster.image.FieldType.ID;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,15 +24,29 @@ public record CopyHistory(long tombstonesKeptUntil, List<SourceEpoch> epochs) {
 
     public static final CopyHistory NONE = new CopyHistory(-1, List.of());
 
-    /** {@code [copy id, partition] -> [time, epoch, epoch, ...]}, with the numbers of an epoch separated by spaces. */
-    public static final EntryKind<Map<Key, CopyHistory>> STORED = new EntryKind<>("link-epoch", CopyHistory::decode);
+    private static final Layout<Key> KEY =
+            Layout.of(f -> new Key(f.field("copyId", ID, Key::copyId), f.field("partition", INT, Key::index)));
+
+    private static final Layout<SourceEpoch> EPOCH = Layout.of(f -> new SourceEpoch(
+            f.field("leaderEpoch", INT, SourceEpoch::leaderEpoch),
+            f.field("startOffset", LONG, SourceEpoch::startOffset),
+            f.field("sourceEpoch", INT, SourceEpoch::sourceEpoch),
+            f.field("timeline", LONG, SourceEpoch::timeline),
+            f.field("sequence", LONG, SourceEpoch::sequence)));
+
+    private static final Layout<CopyHistory> VALUE = Layout.of(f -> new CopyHistory(
+            f.field("tombstonesKeptUntil", LONG, CopyHistory::tombstonesKeptUntil),
+            f.rest("epoch", FieldType.joined(' ', EPOCH), CopyHistory::epochs)));
+
+    public static final EntryKind<Map<Key, CopyHistory>> STORED =
+            new EntryKind<>("link-epoch", rows -> VALUE.decodeAll(KEY, rows));
 
     private static final int EPOCHS_MAX = 6;
 
     /** One partition of one {@link LinkedTopic#copyId}. */
     public record Key(UUID copyId, int index) {
         public List<String> encode() {
-            return List.of(copyId.toString(), Integer.toString(index));
+            return KEY.encode(this);
         }
     }
 
@@ -41,18 +57,7 @@ public record CopyHistory(long tombstonesKeptUntil, List<SourceEpoch> epochs) {
      * @param timeline changes with each restore, which may have lost later announcements
      * @param sequence orders the announcements of one leader, because a write that timed out may commit after the next one
      */
-    public record SourceEpoch(int leaderEpoch, long startOffset, int sourceEpoch, long timeline, long sequence) {
-
-        private String encode() {
-            return leaderEpoch + " " + startOffset + " " + sourceEpoch + " " + timeline + " " + sequence;
-        }
-
-        private static SourceEpoch decode(String text) {
-            long[] fields =
-                    Arrays.stream(text.split(" ")).mapToLong(Long::parseLong).toArray();
-            return new SourceEpoch((int) fields[0], fields[1], (int) fields[2], fields[3], fields[4]);
-        }
-    }
+    public record SourceEpoch(int leaderEpoch, long startOffset, int sourceEpoch, long timeline, long sequence) {}
 
     public CopyHistory {
         epochs = List.copyOf(epochs);
@@ -85,19 +90,6 @@ public record CopyHistory(long tombstonesKeptUntil, List<SourceEpoch> epochs) {
     }
 
     public List<String> encode() {
-        return Stream.concat(
-                        Stream.of(Long.toString(tombstonesKeptUntil)),
-                        epochs.stream().map(SourceEpoch::encode))
-                .toList();
-    }
-
-    private static Map<Key, CopyHistory> decode(Map<List<String>, List<String>> rows) {
-        Map<Key, CopyHistory> all = new HashMap<>();
-        rows.forEach((key, value) -> all.put(
-                new Key(UUID.fromString(key.get(0)), Integer.parseInt(key.get(1))),
-                new CopyHistory(
-                        Long.parseLong(value.get(0)),
-                        value.stream().skip(1).map(SourceEpoch::decode).toList())));
-        return Collections.unmodifiableMap(all);
+        return VALUE.encode(this);
     }
 }

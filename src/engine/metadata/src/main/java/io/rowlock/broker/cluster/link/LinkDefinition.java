@@ -1,13 +1,14 @@
 package io.rowlock.broker.cluster.link;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -21,9 +22,17 @@ import java.util.TreeMap;
  */
 public record LinkDefinition(String name, Mode mode, String sourceClusterId, Map<String, String> settings) {
 
-    /** By name: {@code [name] -> [mode, source cluster id, setting, value, setting, value, ...]}. */
+    private static final Layout<String> KEY = Layout.of("link", TEXT);
+
+    private static final Layout<LinkDefinition> VALUE = Layout.of(f -> new LinkDefinition(
+            f.key(KEY, LinkDefinition::name),
+            f.field("mode", FieldType.label(Mode.class), LinkDefinition::mode),
+            f.field("sourceClusterId", TEXT, LinkDefinition::sourceClusterId),
+            f.map(Layout.pair("setting", TEXT, "value", TEXT), LinkDefinition::settings)));
+
+    /** By name. */
     public static final EntryKind<SortedMap<String, LinkDefinition>> STORED =
-            new EntryKind<>("link", LinkDefinition::decode);
+            new EntryKind<>("link", rows -> VALUE.decodeSorted(KEY, rows));
 
     /** What the link does as a whole. */
     public enum Mode {
@@ -35,7 +44,7 @@ public record LinkDefinition(String name, Mode mode, String sourceClusterId, Map
         FAILED_OVER;
 
         public String label() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return FieldType.labelOf(this);
         }
 
         /** Whether the source still decides which topics, ACLs and schemas exist. */
@@ -58,22 +67,7 @@ public record LinkDefinition(String name, Mode mode, String sourceClusterId, Map
 
     /** Adds this link, or replaces the one with its name. */
     public void storeIn(EntryEditor entries) {
-        List<String> value = new ArrayList<>(List.of(mode.label(), sourceClusterId));
-        settings.forEach((setting, text) -> value.addAll(List.of(setting, text)));
-        entries.update(STORED, Map.of(List.of(name), value), Set.of());
-    }
-
-    private static SortedMap<String, LinkDefinition> decode(Map<List<String>, List<String>> rows) {
-        SortedMap<String, LinkDefinition> links = new TreeMap<>();
-        rows.forEach((key, value) -> {
-            Map<String, String> settings = new HashMap<>();
-            for (int i = 2; i < value.size(); i += 2) {
-                settings.put(value.get(i), value.get(i + 1));
-            }
-            Mode mode = Mode.valueOf(value.get(0).toUpperCase(Locale.ROOT).replace('-', '_'));
-            links.put(key.get(0), new LinkDefinition(key.get(0), mode, value.get(1), settings));
-        });
-        return Collections.unmodifiableSortedMap(links);
+        entries.update(STORED, VALUE.encodeAll(List.of(this)), Set.of());
     }
 
     /** Shows no setting. */

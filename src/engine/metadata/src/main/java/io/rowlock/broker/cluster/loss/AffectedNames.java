@@ -1,6 +1,10 @@
 package io.rowlock.broker.cluster.loss;
 
-import java.util.ArrayList;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -20,7 +24,14 @@ public record AffectedNames(Kind kind, String caption, List<String> names, int t
 
     private static final int NAMES_MAX = 20;
     private static final int NAME_LENGTH_MAX = 255;
-    private static final int HEADER_FIELDS = 4;
+
+    static final Layout<AffectedNames> FIELDS = Layout.of(f -> {
+        Kind kind = f.field("kind", FieldType.name(Kind.class), AffectedNames::kind);
+        String caption = f.field("caption", TEXT, AffectedNames::caption);
+        int total = f.field("total", INT, AffectedNames::total);
+        return new AffectedNames(
+                kind, caption, f.counted("listed", Layout.of("name", TEXT), AffectedNames::names), total);
+    });
 
     public AffectedNames {
         names = List.copyOf(names);
@@ -40,26 +51,5 @@ public record AffectedNames(Kind kind, String caption, List<String> names, int t
         List<String> shown = names.stream().filter(mayDescribe).toList();
         String others = shown.size() < total ? " and " + (total - shown.size()) + " more" : "";
         return shown.isEmpty() ? "" : " " + caption + ": " + String.join(", ", shown) + others + ".";
-    }
-
-    /** Appends {@code kind, caption, total, number of names, names...}. */
-    void encode(List<String> fields) {
-        fields.addAll(List.of(kind.name(), caption, Integer.toString(total), Integer.toString(names.size())));
-        fields.addAll(names);
-    }
-
-    static List<AffectedNames> decode(List<String> fields, int start) {
-        List<AffectedNames> lists = new ArrayList<>();
-        int at = start;
-        while (at < fields.size()) {
-            int end = at + HEADER_FIELDS + Integer.parseInt(fields.get(at + 3));
-            lists.add(new AffectedNames(
-                    Kind.valueOf(fields.get(at)),
-                    fields.get(at + 1),
-                    fields.subList(at + HEADER_FIELDS, end),
-                    Integer.parseInt(fields.get(at + 2))));
-            at = end;
-        }
-        return lists;
     }
 }

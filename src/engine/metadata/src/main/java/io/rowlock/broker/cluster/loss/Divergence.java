@@ -1,7 +1,13 @@
 package io.rowlock.broker.cluster.loss;
 
+import static io.rowlock.broker.cluster.image.FieldType.ID;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
@@ -27,20 +33,20 @@ import java.util.stream.Stream;
  */
 public record Divergence(String topic, UUID formerTopicId, long atMillis, List<Long> ends, List<Integer> firstEpochs) {
 
-    /** By topic id: {@code [topic id, time] -> [ends, first epochs, name]}, with commas in the lists. {@code v_restored_topics} reads it too. */
+    private static final Layout<Map.Entry<UUID, Long>> KEY = Layout.pair("topicId", ID, "restoredAt", LONG);
+
+    private static final Layout<Divergence> VALUE = Layout.of(f -> {
+        Map.Entry<UUID, Long> key = f.key(KEY, each -> Map.entry(each.formerTopicId, each.atMillis));
+        List<Long> ends = f.field("ends", LONG.list(), Divergence::ends);
+        List<Integer> firstEpochs = f.field("firstEpochs", INT.list(), Divergence::firstEpochs);
+        String topic = f.optional("topic", TEXT, Divergence::topic, "");
+        return new Divergence(topic, key.getKey(), key.getValue(), ends, firstEpochs);
+    });
+
+    /** By topic id. {@code v_restored_topics} reads it too. */
     public static final EntryKind<Map<UUID, List<Divergence>>> RESTORED = new EntryKind<>(
             "restored-topic",
-            rows -> rows.entrySet().stream()
-                    .map(row -> new Divergence(
-                            row.getValue().size() > 2 ? row.getValue().get(2) : "",
-                            UUID.fromString(row.getKey().get(0)),
-                            Long.parseLong(row.getKey().get(1)),
-                            Stream.of(row.getValue().get(0).split(","))
-                                    .map(Long::valueOf)
-                                    .toList(),
-                            Stream.of(row.getValue().get(1).split(","))
-                                    .map(Integer::valueOf)
-                                    .toList()))
+            rows -> VALUE.decodeAll(KEY, rows).values().stream()
                     .sorted(Comparator.comparingLong(Divergence::atMillis))
                     .collect(Collectors.groupingBy(Divergence::formerTopicId)));
 
@@ -111,16 +117,6 @@ public record Divergence(String topic, UUID formerTopicId, long atMillis, List<L
 
     /** Adds a restore to the earlier ones, because a database may have missed those too. */
     public static void storeRestored(EntryEditor entries, Map<UUID, Divergence> byTopic) {
-        entries.update(
-                RESTORED,
-                byTopic.values().stream()
-                        .collect(Collectors.toMap(
-                                each -> List.of(each.formerTopicId.toString(), Long.toString(each.atMillis)),
-                                each -> List.of(join(each.ends), join(each.firstEpochs), each.topic))),
-                Set.of());
-    }
-
-    private static String join(List<? extends Number> numbers) {
-        return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
+        entries.update(RESTORED, VALUE.encodeAll(byTopic.values()), Set.of());
     }
 }

@@ -1,24 +1,24 @@
 package io.rowlock.broker.cluster.loss;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,8 +38,20 @@ public record Loss(
     /** The origin of the losses of unclean elections, and of those after lost commits. */
     public static final String ELECTION = "an election";
 
-    /** By id: {@code [id] -> [origin, topic, message, partitions as bits in Base64, affected names...]}. */
-    public static final EntryKind<SortedMap<String, Loss>> STORED = new EntryKind<>("loss", Loss::decode);
+    private static final FieldType<List<Integer>> PARTITION_BITS = new FieldType<>(Loss::partitionsOf, Loss::bitsOf);
+    private static final Layout<String> KEY = Layout.of("id", TEXT);
+
+    private static final Layout<Loss> VALUE = Layout.of(f -> {
+        String origin = f.field("origin", TEXT, Loss::origin);
+        String topic = f.field("topic", TEXT, Loss::topic);
+        String message = f.field("message", TEXT, Loss::storedMessage);
+        List<Integer> partitions = f.optional("partitions", PARTITION_BITS, Loss::partitions, List.of());
+        return new Loss(origin, topic, partitions, message, f.groups(AffectedNames.FIELDS, Loss::affected));
+    });
+
+    /** By id. */
+    public static final EntryKind<SortedMap<String, Loss>> STORED =
+            new EntryKind<>("loss", rows -> VALUE.decodeSorted(KEY, rows));
 
     static final int STORED_MAX = 1_000;
 
@@ -113,36 +125,17 @@ public record Loss(
         Map<List<String>, List<String>> rows = new HashMap<>();
         for (Loss loss : losses) {
             Loss kept = ids.add(loss.id()) && ids.size() > STORED_MAX ? OVERFLOW : loss;
-            rows.put(List.of(kept.id()), kept.encode());
+            rows.put(KEY.encode(kept.id()), VALUE.encode(kept));
         }
         entries.update(STORED, rows, Set.of());
     }
 
     /** Ignores unknown ids. */
     public static void acknowledge(EntryEditor entries, Collection<String> ids) {
-        entries.update(STORED, Map.of(), ids.stream().map(List::of).collect(Collectors.toSet()));
+        entries.update(STORED, Map.of(), ids.stream().map(KEY::encode).collect(Collectors.toSet()));
     }
 
-    private static SortedMap<String, Loss> decode(Map<List<String>, List<String>> rows) {
-        SortedMap<String, Loss> losses = new TreeMap<>();
-        rows.forEach((key, value) -> losses.put(
-                key.get(0),
-                new Loss(
-                        value.get(0),
-                        value.get(1),
-                        value.size() > 3 ? partitionsOf(value.get(3)) : List.of(),
-                        value.get(2),
-                        AffectedNames.decode(value, 4))));
-        return Collections.unmodifiableSortedMap(losses);
-    }
-
-    private List<String> encode() {
-        List<String> fields = new ArrayList<>(List.of(origin, topic, storedMessage(), partitionBits()));
-        affected.forEach(each -> each.encode(fields));
-        return List.copyOf(fields);
-    }
-
-    private String partitionBits() {
+    private static String bitsOf(List<Integer> partitions) {
         BitSet bits = new BitSet();
         partitions.forEach(bits::set);
         return Base64.getEncoder().encodeToString(bits.toByteArray());

@@ -8,7 +8,6 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -16,19 +15,19 @@ import java.util.stream.Collectors;
  * former history.
  */
 public final class UncleanPartitions {
-    /** {@code [topic id, partition] -> []}. */
+    /** The entries have only keys. */
     public static final EntryKind<Set<PartitionId>> STORED = new EntryKind<>(
             "unclean-partition",
-            rows -> rows.keySet().stream()
-                    .map(key -> new PartitionId(UUID.fromString(key.get(0)), Integer.parseInt(key.get(1))))
-                    .collect(Collectors.toUnmodifiableSet()));
+            rows -> rows.keySet().stream().map(PartitionId.FIELDS::decode).collect(Collectors.toUnmodifiableSet()));
 
     private UncleanPartitions() {}
 
     public static void add(EntryEditor entries, Set<PartitionId> ids) {
         if (entries.get(FeatureLevels.FINALIZED).isEnabled(Feature.RECOVERY)) {
             entries.update(
-                    STORED, ids.stream().collect(Collectors.toMap(UncleanPartitions::key, id -> List.of())), Set.of());
+                    STORED,
+                    ids.stream().collect(Collectors.toMap(PartitionId.FIELDS::encode, id -> List.of())),
+                    Set.of());
         }
     }
 
@@ -36,11 +35,9 @@ public final class UncleanPartitions {
     public static void remove(EntryEditor entries, List<PartitionId> ids) {
         if (!ids.isEmpty()) {
             entries.update(
-                    STORED, Map.of(), ids.stream().map(UncleanPartitions::key).collect(Collectors.toSet()));
+                    STORED,
+                    Map.of(),
+                    ids.stream().map(PartitionId.FIELDS::encode).collect(Collectors.toSet()));
         }
-    }
-
-    private static List<String> key(PartitionId id) {
-        return List.of(id.topicId().toString(), Integer.toString(id.index()));
     }
 }

@@ -1,7 +1,11 @@
 package io.rowlock.broker.cluster.security;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import java.util.HashMap;
 import java.util.List;
@@ -51,26 +55,29 @@ public record ClusterSecrets(
     private static final List<String> OTHER = List.of("other");
     private static final List<String> VERSION = List.of("version");
 
-    /** {@code [current] -> [base64]}, {@code [other] -> [base64]} and {@code [version] -> [milliseconds, stage]}. */
+    private static final Layout<ClusterSecret> SECRET_VALUE =
+            Layout.of("secret", new FieldType<>(ClusterSecret::decode, ClusterSecret::encode));
+
+    private static final Layout<Version> VERSION_VALUE = Layout.of(f -> new Version(
+            f.field("rotatedAt", LONG, Version::rotatedAtMillis),
+            f.field("stage", FieldType.name(Stage.class), Version::stage)));
+
     public static final EntryKind<Optional<ClusterSecrets>> STORED =
             new EntryKind<>("cluster-secret", ClusterSecrets::decode);
 
     private static Optional<ClusterSecrets> decode(Map<List<String>, List<String>> rows) {
-        List<String> other = rows.get(OTHER);
-        List<String> version = rows.get(VERSION);
-        return Optional.ofNullable(rows.get(CURRENT))
+        return SECRET_VALUE
+                .find(rows, CURRENT)
                 .map(current -> new ClusterSecrets(
-                        ClusterSecret.decode(current.get(0)),
-                        other == null ? null : ClusterSecret.decode(other.get(0)),
-                        version == null
-                                ? Version.INITIAL
-                                : new Version(Long.parseLong(version.get(0)), Stage.valueOf(version.get(1)))));
+                        current,
+                        SECRET_VALUE.find(rows, OTHER).orElse(null),
+                        VERSION_VALUE.find(rows, VERSION).orElse(Version.INITIAL)));
     }
 
     /** Makes {@code secret} the cluster's secret, unless it has one. */
     public static void storeIfAbsent(EntryEditor entries, ClusterSecret secret) {
         if (entries.get(STORED).isEmpty()) {
-            entries.update(STORED, Map.of(CURRENT, List.of(secret.encode())), Set.of());
+            entries.update(STORED, Map.of(CURRENT, SECRET_VALUE.encode(secret)), Set.of());
         }
     }
 
@@ -106,10 +113,10 @@ public record ClusterSecrets(
             return false;
         }
         Map<List<String>, List<String>> rows = new HashMap<>();
-        rows.put(CURRENT, List.of(current.encode()));
-        rows.put(VERSION, List.of(Long.toString(version.rotatedAtMillis), version.stage.name()));
+        rows.put(CURRENT, SECRET_VALUE.encode(current));
+        rows.put(VERSION, VERSION_VALUE.encode(version));
         if (other != null) {
-            rows.put(OTHER, List.of(other.encode()));
+            rows.put(OTHER, SECRET_VALUE.encode(other));
         }
         entries.update(STORED, rows, other == null ? Set.of(OTHER) : Set.of());
         return true;

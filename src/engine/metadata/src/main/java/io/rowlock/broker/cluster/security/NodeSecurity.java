@@ -3,7 +3,6 @@ package io.rowlock.broker.cluster.security;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +23,9 @@ public record NodeSecurity(boolean authenticates, @Nullable ClusterSecret propos
 
     /** Adds the settings that {@code rowlock.consume} needs to apply ACLs. */
     public NodeSecurity withAuthorization(boolean allowIfNoAcl, Set<String> superUsers) {
-        return new NodeSecurity(
-                authenticates,
-                proposedSecret,
-                Stream.concat(
-                                Stream.of(Boolean.toString(allowIfNoAcl)),
-                                superUsers.stream().sorted())
-                        .toList());
+        var settings = new AuthenticatingNodes.Authorization(
+                allowIfNoAcl, superUsers.stream().sorted().toList());
+        return new NodeSecurity(authenticates, proposedSecret, AuthenticatingNodes.VALUE.encode(settings));
     }
 
     /**

@@ -1,6 +1,11 @@
 package io.rowlock.broker.cluster.security;
 
+import static io.rowlock.broker.cluster.image.FieldType.BOOLEAN;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataEntries;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +29,20 @@ public record RestoredRights(
 
     private static final List<String> KEY = List.of("latest");
 
-    /** {@code [latest] -> [the components in order]}. The function {@code rowlock.confirm_access_rights} knows this layout too. */
+    /** The function {@code rowlock.confirm_access_rights} reads and writes it too. */
+    private static final Layout<RestoredRights> VALUE = Layout.of(f -> new RestoredRights(
+            f.field("seenVersion", LONG, RestoredRights::seenVersion),
+            f.field("verifiedVersion", LONG, RestoredRights::verifiedVersion),
+            f.field("sourceVersion", LONG, RestoredRights::sourceVersion),
+            f.field("baseVersion", LONG, RestoredRights::baseVersion),
+            f.field("enforced", BOOLEAN, RestoredRights::enforced),
+            f.field("digest", TEXT, RestoredRights::digest)));
+
     public static final EntryKind<RestoredRights> STORED = new EntryKind<>(
             "restored-rights",
-            rows -> rows.isEmpty() ? NONE : decode(rows.values().iterator().next()));
+            rows -> rows.isEmpty()
+                    ? NONE
+                    : VALUE.decode(rows.values().iterator().next()));
 
     /** Whether a revocation may be missing. Nodes then serve only super users. */
     public static boolean areInDoubt(MetadataEntries entries) {
@@ -35,25 +50,8 @@ public record RestoredRights(
         return state.enforced && state.seenVersion > state.verifiedVersion;
     }
 
-    private static RestoredRights decode(List<String> value) {
-        return new RestoredRights(
-                Long.parseLong(value.get(0)),
-                Long.parseLong(value.get(1)),
-                Long.parseLong(value.get(2)),
-                Long.parseLong(value.get(3)),
-                Boolean.parseBoolean(value.get(4)),
-                value.get(5));
-    }
-
     /** Returns {@code entries} with this state. */
     public MetadataEntries addTo(MetadataEntries entries) {
-        List<String> value = List.of(
-                Long.toString(seenVersion),
-                Long.toString(verifiedVersion),
-                Long.toString(sourceVersion),
-                Long.toString(baseVersion),
-                Boolean.toString(enforced),
-                digest);
-        return entries.update(STORED.name(), Map.of(KEY, value), Set.of());
+        return entries.update(STORED.name(), Map.of(KEY, VALUE.encode(this)), Set.of());
     }
 }

@@ -1,7 +1,10 @@
 package io.rowlock.broker.cluster.store;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +15,10 @@ public final class ProducerIdFloor {
 
     private static final List<String> KEY = List.of("latest");
 
-    /** {@code [latest] -> [floor]}. */
-    public static final EntryKind<Long> STORED = new EntryKind<>(
-            "producer-id-floor",
-            rows -> Long.parseLong(rows.getOrDefault(KEY, List.of("0")).get(0)));
+    private static final Layout<Long> VALUE = Layout.of("floor", LONG);
+
+    public static final EntryKind<Long> STORED =
+            new EntryKind<>("producer-id-floor", rows -> VALUE.find(rows, KEY).orElse(0L));
 
     private ProducerIdFloor() {}
 
@@ -24,7 +27,7 @@ public final class ProducerIdFloor {
     }
 
     public static void set(EntryEditor entries, long floor) {
-        entries.update(STORED, Map.of(KEY, List.of(Long.toString(floor))), Set.of());
+        entries.update(STORED, Map.of(KEY, VALUE.encode(floor)), Set.of());
     }
 
     /** Identifies the timeline, because only a restore changes the floor. */

@@ -1,11 +1,15 @@
 package io.rowlock.broker.cluster.undo;
 
+import static io.rowlock.broker.cluster.image.FieldType.ID;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -21,23 +25,20 @@ import org.jspecify.annotations.Nullable;
 public record DeletedName(
         String name, UUID formerId, long deletedAtMillis, long restorableUntilMillis, TopicStart next) {
 
-    /** By name: {@code [name] -> [topic id, deleted at, restorable until, next start]}. */
-    public static final EntryKind<Map<String, DeletedName>> STORED = new EntryKind<>(
-            "deleted-name",
-            rows -> rows.entrySet().stream()
-                    .map(row -> decode(row.getKey().get(0), row.getValue()))
-                    .collect(Collectors.toUnmodifiableMap(DeletedName::name, each -> each)));
+    private static final Layout<String> KEY = Layout.of("topic", TEXT);
+
+    private static final Layout<DeletedName> VALUE = Layout.of(f -> new DeletedName(
+            f.key(KEY, DeletedName::name),
+            f.field("formerId", ID, DeletedName::formerId),
+            f.field("deletedAt", LONG, DeletedName::deletedAtMillis),
+            f.field("restorableUntil", LONG, DeletedName::restorableUntilMillis),
+            f.field("nextStart", TopicStart.TYPE, DeletedName::next)));
+
+    /** By name. */
+    public static final EntryKind<Map<String, DeletedName>> STORED =
+            new EntryKind<>("deleted-name", rows -> VALUE.decodeAll(KEY, rows));
 
     private static final int STORED_MAX = 10_000;
-
-    private static DeletedName decode(String name, List<String> value) {
-        return new DeletedName(
-                name,
-                UUID.fromString(value.get(0)),
-                Long.parseLong(value.get(1)),
-                Long.parseLong(value.get(2)),
-                TopicStart.parse(value.get(3)));
-    }
 
     /** Null unless the topic is deleted, had SQL consumers, and can still be restored. */
     public static @Nullable DeletedName awaitingRestore(MetadataImage image, String name, long nowMillis) {
@@ -49,17 +50,7 @@ public record DeletedName(
 
     /** Beyond the limit, it forgets the oldest deletions. */
     public static void store(EntryEditor entries, Collection<DeletedName> names) {
-        entries.update(
-                STORED,
-                names.stream()
-                        .collect(Collectors.toMap(
-                                each -> List.of(each.name),
-                                each -> List.of(
-                                        each.formerId.toString(),
-                                        Long.toString(each.deletedAtMillis),
-                                        Long.toString(each.restorableUntilMillis),
-                                        each.next.format()))),
-                Set.of());
+        entries.update(STORED, VALUE.encodeAll(names), Set.of());
         remove(
                 entries,
                 entries.get(STORED).values().stream()
@@ -72,6 +63,6 @@ public record DeletedName(
     }
 
     public static void remove(EntryEditor entries, Collection<String> names) {
-        entries.update(STORED, Map.of(), names.stream().map(List::of).collect(Collectors.toSet()));
+        entries.update(STORED, Map.of(), names.stream().map(KEY::encode).collect(Collectors.toSet()));
     }
 }

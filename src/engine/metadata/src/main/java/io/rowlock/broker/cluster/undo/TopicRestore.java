@@ -1,19 +1,22 @@
 package io.rowlock.broker.cluster.undo;
 
+import static io.rowlock.broker.cluster.image.FieldType.ID;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,9 +35,26 @@ public record TopicRestore(
         long timeline,
         long totalBytes,
         Status status) {
-    /** By name: {@code [name] -> [the other fields]}. */
+    private static final Layout<String> KEY = Layout.of("topic", TEXT);
+
+    private static final Layout<TopicRestore> VALUE = Layout.of(f -> new TopicRestore(
+            f.key(KEY, TopicRestore::name),
+            f.field("topicId", ID, TopicRestore::topicId),
+            f.field("formerId", ID, TopicRestore::formerId),
+            f.field("source", TEXT, TopicRestore::source),
+            f.field("replaces", ID.orEmpty(), job -> Optional.ofNullable(job.replaces))
+                    .orElse(null),
+            f.field("timeline", LONG, TopicRestore::timeline),
+            f.field("totalBytes", LONG, TopicRestore::totalBytes),
+            new Status(
+                    f.field("phase", FieldType.name(Phase.class), job -> job.status.phase),
+                    f.field("copiedBytes", LONG, job -> job.status.copiedBytes),
+                    f.field("problem", TEXT, job -> job.status.problem),
+                    f.field("manifest", LONG, job -> job.status.manifest))));
+
+    /** By name. */
     public static final EntryKind<SortedMap<String, TopicRestore>> STORED =
-            new EntryKind<>("topic-restore", TopicRestore::decode);
+            new EntryKind<>("topic-restore", rows -> VALUE.decodeSorted(KEY, rows));
 
     private static final int PROBLEM_LENGTH_MAX = 1_000;
 
@@ -100,43 +120,11 @@ public record TopicRestore(
     }
 
     public void store(EntryEditor entries, Status next) {
-        List<String> value = Stream.<Object>of(
-                        topicId,
-                        formerId,
-                        source,
-                        Objects.toString(replaces, ""),
-                        timeline,
-                        totalBytes,
-                        next.phase,
-                        next.copiedBytes,
-                        next.problem,
-                        next.manifest)
-                .map(String::valueOf)
-                .toList();
-        entries.update(STORED, Map.of(List.of(name), value), Set.of());
+        TopicRestore job = new TopicRestore(name, topicId, formerId, source, replaces, timeline, totalBytes, next);
+        entries.update(STORED, VALUE.encodeAll(List.of(job)), Set.of());
     }
 
     public void removeFrom(EntryEditor entries) {
-        entries.update(STORED, Map.of(), Set.of(List.of(name)));
-    }
-
-    private static SortedMap<String, TopicRestore> decode(Map<List<String>, List<String>> rows) {
-        SortedMap<String, TopicRestore> jobs = new TreeMap<>();
-        rows.forEach((key, value) -> jobs.put(
-                key.get(0),
-                new TopicRestore(
-                        key.get(0),
-                        UUID.fromString(value.get(0)),
-                        UUID.fromString(value.get(1)),
-                        value.get(2),
-                        value.get(3).isEmpty() ? null : UUID.fromString(value.get(3)),
-                        Long.parseLong(value.get(4)),
-                        Long.parseLong(value.get(5)),
-                        new Status(
-                                Phase.valueOf(value.get(6)),
-                                Long.parseLong(value.get(7)),
-                                value.get(8),
-                                Long.parseLong(value.get(9))))));
-        return Collections.unmodifiableSortedMap(jobs);
+        entries.update(STORED, Map.of(), Set.of(KEY.encode(name)));
     }
 }

@@ -1,6 +1,10 @@
 package io.rowlock.broker.security.acl;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.protocol.acl.AclOperation;
 import io.rowlock.protocol.acl.PatternType;
 import io.rowlock.protocol.acl.Permission;
@@ -27,27 +31,22 @@ public record Acl(
     public static final String WILDCARD = "*";
     public static final String ANY_PRINCIPAL = "User:*";
 
+    private static final Layout<Acl> KEY = Layout.of(f -> new Acl(
+            f.field("resourceType", FieldType.name(ResourceType.class), Acl::resourceType),
+            f.field("patternType", FieldType.name(PatternType.class), Acl::patternType),
+            f.field("resourceName", TEXT, Acl::resourceName),
+            f.field("principal", TEXT, Acl::principal),
+            f.field("host", TEXT, Acl::host),
+            f.field("operation", FieldType.name(AclOperation.class), Acl::operation),
+            f.field("permission", FieldType.name(Permission.class), Acl::permission)));
+
     public static Acl fromKey(List<String> key) {
-        return new Acl(
-                ResourceType.valueOf(key.get(0)),
-                PatternType.valueOf(key.get(1)),
-                key.get(2),
-                key.get(3),
-                key.get(4),
-                AclOperation.valueOf(key.get(5)),
-                Permission.valueOf(key.get(6)));
+        return KEY.decode(key);
     }
 
     /** The key of the stored entry, whose value lists the links that copied it. The view {@code rowlock.v_acls} reads it too. */
     public List<String> key() {
-        return List.of(
-                resourceType.name(),
-                patternType.name(),
-                resourceName,
-                principal,
-                host,
-                operation.name(),
-                permission.name());
+        return KEY.encode(this);
     }
 
     /** Returns why this ACL cannot be stored, or null. */

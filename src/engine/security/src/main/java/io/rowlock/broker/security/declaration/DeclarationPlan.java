@@ -138,7 +138,7 @@ public final class DeclarationPlan {
         Map<List<String>, List<String>> revisions = stored.get(Owners.REVISIONS);
         List<String> key = List.of(declared.owner());
         List<String> value = revisions.get(key);
-        long current = value == null ? Owners.NO_REVISION : Long.parseLong(value.get(0));
+        long current = value == null ? Owners.NO_REVISION : Owners.REVISION_VALUE.decode(value);
         long next = declared.revision();
         if (next == current || (next == Owners.NO_REVISION && !declared.resetsRevision())) {
             return;
@@ -154,7 +154,7 @@ public final class DeclarationPlan {
         }
         changesRevision = true;
         Map<List<String>, List<String>> put =
-                next == Owners.NO_REVISION ? Map.of() : Map.of(key, List.of(Long.toString(next)));
+                next == Owners.NO_REVISION ? Map.of() : Map.of(key, Owners.REVISION_VALUE.encode(next));
         writes.add(entries -> entries.update(Owners.REVISIONS, put, Set.of(key)));
     }
 
@@ -177,7 +177,7 @@ public final class DeclarationPlan {
         }
         ScramChanges deletions = new ScramChanges();
         for (List<String> key : ownership.lost()) {
-            String user = key.get(0);
+            String user = Owners.NAME_KEY.decode(key);
             // An administrator who adopted an export, and then removed its own user from it, must still be able to log
             // in.
             boolean deletes = users.names().contains(user) && !user.equals(declared.caller());
@@ -236,7 +236,7 @@ public final class DeclarationPlan {
     private OwnershipChange planNames(ObjectKind kind, Set<String> names) {
         OwnershipChange ownership = claim(kind, names, List::of);
         names.forEach(name -> add(ownership, List.of(name), new Change(ADOPT, kind, name, "")));
-        ownership.lost().forEach(key -> changes.add(new Change(RELEASE, kind, key.get(0), "")));
+        ownership.lost().forEach(key -> changes.add(new Change(RELEASE, kind, Owners.NAME_KEY.decode(key), "")));
         return ownership;
     }
 

@@ -36,9 +36,8 @@ public record Declared(
     public record Quota(QuotaEntity entity, QuotaKey key) {
 
         static Quota fromKey(List<String> stored) {
-            return new Quota(
-                    new QuotaEntity(stored.get(0), stored.get(1), stored.get(2)),
-                    QuotaKey.named(stored.get(3)).orElseThrow());
+            Map.Entry<QuotaEntity, String> key = ClientQuotas.KEY.decode(stored);
+            return new Quota(key.getKey(), QuotaKey.named(key.getValue()).orElseThrow());
         }
 
         List<String> storedKey() {

@@ -1,6 +1,10 @@
 package io.rowlock.broker.security.declaration;
 
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.protocol.declaration.ObjectKind;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +23,18 @@ public final class Owners {
     /** The most owned objects of one kind. Topics and subjects can be declared without existing, so nothing else bounds them. */
     static final int MAX_OBJECTS = 100_000;
 
-    /** {@code [owner] -> [revision]}. The view {@code v_declarations} reads this layout too. */
+    /** The key of an owner, a user, a topic or a subject. */
+    static final Layout<String> NAME_KEY = Layout.of("name", TEXT);
+
+    static final Layout<String> OWNER_VALUE = Layout.of("owner", TEXT);
+    static final Layout<Long> REVISION_VALUE = Layout.of("revision", LONG);
+
+    /** The revision of each owner. The view {@code v_declarations} reads it too. */
     static final EntryKind<Map<List<String>, List<String>>> REVISIONS = new EntryKind<>("owner-revision", rows -> rows);
 
     private Owners() {}
 
-    /** {@code [the object's own key] -> [owner]}. The view {@code v_declarations} reads this layout too. */
+    /** The owner of each object, by the object's own key. The view {@code v_declarations} reads it too. */
     static EntryKind<Map<List<String>, List<String>>> of(ObjectKind kind) {
         return new EntryKind<>("owned-" + kind.label(), rows -> rows);
     }

@@ -30,8 +30,7 @@ final class OwnershipChange {
     }
 
     private @Nullable String ownerOf(List<String> key) {
-        List<String> value = stored.get(key);
-        return value == null ? null : value.get(0);
+        return Owners.OWNER_VALUE.find(stored, key).orElse(null);
     }
 
     /** Returns null if the object has no owner, or belongs to this one. */
@@ -56,6 +55,9 @@ final class OwnershipChange {
     }
 
     void applyTo(EntryEditor entries) {
-        entries.update(kind, gained.stream().collect(Collectors.toMap(key -> key, key -> List.of(owner))), lost);
+        entries.update(
+                kind,
+                gained.stream().collect(Collectors.toMap(key -> key, key -> Owners.OWNER_VALUE.encode(owner))),
+                lost);
     }
 }

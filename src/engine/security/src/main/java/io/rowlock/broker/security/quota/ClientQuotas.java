@@ -1,7 +1,11 @@
 package io.rowlock.broker.security.quota;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.net.InetAddress;
 import java.util.Collections;
@@ -20,7 +24,18 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
 
     private static final ClientQuotas NONE = new ClientQuotas(Map.of());
 
-    /** {@code [user, client id, ip, quota key] -> [value]}. The view {@code v_quotas} reads this layout too. */
+    /** The entity and the name of the quota, which only a later release may know. */
+    public static final Layout<Map.Entry<QuotaEntity, String>> KEY = Layout.of(f -> Map.entry(
+            new QuotaEntity(
+                    f.field("user", TEXT, key -> key.getKey().user()),
+                    f.field("clientId", TEXT, key -> key.getKey().clientId()),
+                    f.field("ip", TEXT, key -> key.getKey().ip())),
+            f.field("quota", TEXT, Map.Entry::getValue)));
+
+    private static final Layout<Double> VALUE =
+            Layout.of("limit", new FieldType<>(Double::valueOf, limit -> Double.toString(limit)));
+
+    /** The view {@code v_quotas} reads it too. */
     public static final EntryKind<ClientQuotas> KIND = new EntryKind<>("quota", ClientQuotas::decode);
 
     /**
@@ -44,11 +59,12 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
         }
         Map<QuotaEntity, Map<QuotaKey, Double>> byEntity = new HashMap<>();
         // A key that only a later release knows is not enforced.
-        rows.forEach((key, value) -> QuotaKey.named(key.get(3))
-                .ifPresent(quota -> byEntity.computeIfAbsent(
-                                new QuotaEntity(key.get(0), key.get(1), key.get(2)),
-                                any -> new EnumMap<>(QuotaKey.class))
-                        .put(quota, Double.valueOf(value.get(0)))));
+        rows.forEach((stored, value) -> {
+            Map.Entry<QuotaEntity, String> key = KEY.decode(stored);
+            QuotaKey.named(key.getValue())
+                    .ifPresent(quota -> byEntity.computeIfAbsent(key.getKey(), any -> new EnumMap<>(QuotaKey.class))
+                            .put(quota, VALUE.decode(value)));
+        });
         return new ClientQuotas(Collections.unmodifiableMap(byEntity));
     }
 
@@ -66,7 +82,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
             after.addAll(alteration.values().keySet());
             count += after.size() - before.size();
             alteration.removed().forEach(key -> removed.add(rowKey(entity, key)));
-            alteration.values().forEach((key, value) -> put.put(rowKey(entity, key), List.of(value.toString())));
+            alteration.values().forEach((key, value) -> put.put(rowKey(entity, key), VALUE.encode(value)));
         }
         if (count <= MAX_QUOTAS && !validateOnly) {
             entries.update(KIND, put, removed);
@@ -76,7 +92,7 @@ public record ClientQuotas(Map<QuotaEntity, Map<QuotaKey, Double>> byEntity) {
 
     /** The key of a quota's entry. */
     public static List<String> rowKey(QuotaEntity entity, QuotaKey key) {
-        return List.of(entity.user(), entity.clientId(), entity.ip(), key.keyName());
+        return KEY.encode(Map.entry(entity, key.keyName()));
     }
 
     /** The most specific quota, in Kafka's order: the user before the client id, and a name before the default. */

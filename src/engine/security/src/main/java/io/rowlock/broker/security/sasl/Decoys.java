@@ -6,6 +6,8 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.ports.SecureBytes;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.io.ByteArrayOutputStream;
@@ -30,14 +32,16 @@ record Decoys(ScramAlgorithm algorithm, int iterations, int saltBytes) {
     private static final int KEY_BYTES = 32;
     private static final int TEXT = 0;
 
-    /** {@code ["key"] -> [Base64]}. It is stored with the first user; until then it is empty and there is no user to hide. */
-    static final EntryKind<String> KEY = new EntryKind<>(
-            "scram-decoy-key", rows -> rows.getOrDefault(KEY_ROW, List.of("")).get(0));
+    private static final Layout<String> VALUE = Layout.of("secret", FieldType.TEXT);
+
+    /** In Base64. It is stored with the first user; until then it is empty and there is no user to hide. */
+    static final EntryKind<String> KEY =
+            new EntryKind<>("scram-decoy-key", rows -> VALUE.find(rows, KEY_ROW).orElse(""));
 
     static void createKeyIfMissing(EntryEditor entries) {
         if (entries.get(KEY).isEmpty()) {
             String key = Base64.getEncoder().encodeToString(SecureBytes.next(KEY_BYTES));
-            entries.update(KEY, Map.of(KEY_ROW, List.of(key)), Set.of());
+            entries.update(KEY, Map.of(KEY_ROW, VALUE.encode(key)), Set.of());
         }
     }
 

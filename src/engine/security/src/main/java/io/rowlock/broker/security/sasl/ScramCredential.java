@@ -1,12 +1,14 @@
 package io.rowlock.broker.security.sasl;
 
+import static io.rowlock.broker.cluster.image.FieldType.BASE64;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.math.BigInteger;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -49,23 +51,18 @@ public final class ScramCredential {
                 .getBytes(US_ASCII);
     }
 
-    static ScramCredential decode(ScramAlgorithm algorithm, List<String> value) {
-        Base64.Decoder base64 = Base64.getDecoder();
-        return new ScramCredential(
+    /** The value of an entry of {@link ScramUsers}, whose key has the algorithm. */
+    static Layout<ScramCredential> layout(ScramAlgorithm algorithm) {
+        return Layout.of(f -> new ScramCredential(
                 algorithm,
-                Integer.parseInt(value.get(0)),
-                base64.decode(value.get(1)),
-                base64.decode(value.get(2)),
-                base64.decode(value.get(3)));
+                f.field("iterations", INT, each -> each.iterations),
+                f.field("salt", BASE64, each -> each.salt),
+                f.field("storedKey", BASE64, each -> each.storedKey),
+                f.field("serverKey", BASE64, each -> each.serverKey)));
     }
 
     List<String> encode() {
-        Base64.Encoder base64 = Base64.getEncoder();
-        return List.of(
-                Integer.toString(iterations),
-                base64.encodeToString(salt),
-                base64.encodeToString(storedKey),
-                base64.encodeToString(serverKey));
+        return layout(algorithm).encode(this);
     }
 
     public int iterations() {

@@ -1,6 +1,9 @@
 package io.rowlock.broker.security.sasl;
 
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
 import io.rowlock.broker.cluster.image.EntryKind;
+import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.protocol.sasl.ScramAlgorithm;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +20,11 @@ import java.util.stream.Collectors;
 /** The SCRAM credentials of all users. Immutable. */
 public final class ScramUsers {
 
-    /** {@code [user, mechanism] -> [iterations, salt, stored key, server key]}, with bytes in Base64. */
+    private record Key(String user, String mechanism) {}
+
+    private static final Layout<Key> KEY =
+            Layout.of(f -> new Key(f.field("user", TEXT, Key::user), f.field("mechanism", TEXT, Key::mechanism)));
+
     public static final EntryKind<ScramUsers> KIND = new EntryKind<>("scram-credential", ScramUsers::new);
 
     private final Map<String, Map<ScramAlgorithm, ScramCredential>> byName = new HashMap<>();
@@ -27,9 +34,10 @@ public final class ScramUsers {
         for (ScramAlgorithm algorithm : ScramAlgorithm.values()) {
             Map<String, ScramCredential> credentials = new HashMap<>();
             String mechanism = algorithm.mechanismName();
-            rows.forEach((key, value) -> {
-                if (key.get(1).equals(mechanism)) {
-                    credentials.put(key.get(0), ScramCredential.decode(algorithm, value));
+            rows.forEach((stored, value) -> {
+                Key key = KEY.decode(stored);
+                if (key.mechanism.equals(mechanism)) {
+                    credentials.put(key.user, ScramCredential.layout(algorithm).decode(value));
                 }
             });
             credentials.forEach(
@@ -44,7 +52,7 @@ public final class ScramUsers {
     }
 
     static List<String> key(String user, ScramAlgorithm algorithm) {
-        return List.of(user, algorithm.mechanismName());
+        return KEY.encode(new Key(user, algorithm.mechanismName()));
     }
 
     public Set<String> names() {

@@ -1,6 +1,9 @@
 package io.rowlock.broker.security.token;
 
-import java.util.ArrayList;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+import static io.rowlock.broker.cluster.image.FieldType.TEXT;
+
+import io.rowlock.broker.cluster.image.Layout;
 import java.util.List;
 
 /**
@@ -19,29 +22,25 @@ public record DelegationToken(
         long expiryMillis,
         long maxMillis) {
 
-    private static final int FIRST_RENEWER = 5;
+    static final Layout<String> KEY = Layout.of("id", TEXT);
+
+    static final Layout<DelegationToken> VALUE = Layout.of(f -> {
+        String owner = f.field("owner", TEXT, DelegationToken::owner);
+        String requester = f.field("requester", TEXT, DelegationToken::requester);
+        long issued = f.field("issuedAt", LONG, DelegationToken::issuedMillis);
+        long expiry = f.field("expiresAt", LONG, DelegationToken::expiryMillis);
+        long max = f.field("renewableUntil", LONG, DelegationToken::maxMillis);
+        List<String> renewers = f.rest("renewer", TEXT, DelegationToken::renewers);
+        return new DelegationToken(f.key(KEY, DelegationToken::id), owner, requester, renewers, issued, expiry, max);
+    });
 
     public DelegationToken {
         renewers = List.copyOf(renewers);
     }
 
-    static DelegationToken decode(String id, List<String> value) {
-        return new DelegationToken(
-                id,
-                value.get(0),
-                value.get(1),
-                value.subList(FIRST_RENEWER, value.size()),
-                Long.parseLong(value.get(2)),
-                Long.parseLong(value.get(3)),
-                Long.parseLong(value.get(4)));
-    }
-
     /** The value of the stored entry. The view {@code rowlock.v_delegation_tokens} reads it too. */
     List<String> encode() {
-        List<String> value = new ArrayList<>(List.of(
-                owner, requester, Long.toString(issuedMillis), Long.toString(expiryMillis), Long.toString(maxMillis)));
-        value.addAll(renewers);
-        return List.copyOf(value);
+        return VALUE.encode(this);
     }
 
     public boolean isExpired(long nowMillis) {

@@ -3,22 +3,19 @@ package io.rowlock.broker.security.token;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The delegation tokens of the cluster, including expired ones that have not been removed yet. Immutable. */
 public final class DelegationTokens {
 
-    /** {@code [id] -> [owner, requester, issue time, expiry, maximum time, renewer, ...]}, in epoch milliseconds. */
     static final EntryKind<DelegationTokens> KIND = new EntryKind<>("delegation-token", DelegationTokens::new);
 
-    private final Map<String, DelegationToken> byId = new TreeMap<>();
+    private final Map<String, DelegationToken> byId;
 
     private DelegationTokens(Map<List<String>, List<String>> rows) {
-        rows.forEach((key, value) -> byId.put(key.get(0), DelegationToken.decode(key.get(0), value)));
+        byId = DelegationToken.VALUE.decodeSorted(DelegationToken.KEY, rows);
     }
 
     public static DelegationTokens in(MetadataImage image) {
@@ -31,6 +28,6 @@ public final class DelegationTokens {
 
     /** Ordered by id. */
     public Collection<DelegationToken> all() {
-        return Collections.unmodifiableCollection(byId.values());
+        return byId.values();
     }
 }
