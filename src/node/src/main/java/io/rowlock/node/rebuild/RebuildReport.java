@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerOverrides;
+import io.rowlock.broker.config.HiddenConfig;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -66,7 +67,7 @@ final class RebuildReport {
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < topics.size(); i++) {
             TopicInfo topic = topics.get(i);
-            Map<String, String> settings = LinkedTopic.settingsOf(topic.configs());
+            Map<String, String> settings = HiddenConfig.settingsOf(topic.configs());
             lines.add(topic.name() + ": id " + plan.restored().get(i).idText() + ", partitions "
                     + topic.partitions().size() + ", replication factor "
                     + topic.partitions().get(0).replicas().size()
@@ -121,7 +122,7 @@ final class RebuildReport {
                 lines.add(topic.name() + ": its settings, and partitions or replicas without a directory. It retains"
                         + " all records until you configure it.");
             } else if (!current) {
-                Map<String, String> known = LinkedTopic.settingsOf(stored.configs());
+                Map<String, String> known = HiddenConfig.settingsOf(stored.configs());
                 lines.add(topic.name() + ": its latest settings. It retains all records until you configure it. Last"
                         + " known: " + (known.isEmpty() ? "none" : settings(known)) + ".");
             }

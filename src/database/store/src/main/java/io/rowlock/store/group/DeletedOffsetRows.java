@@ -1,7 +1,7 @@
 package io.rowlock.store.group;
 
 import io.rowlock.broker.cluster.undo.KeptOffsets;
-import io.rowlock.broker.cluster.undo.PendingDeletion;
+import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.store.jdbc.Sql;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -69,7 +69,7 @@ public final class DeletedOffsetRows {
         sql.forEach(
                 LOCK_TOPICS,
                 row -> marked.put(row.getObject(1, UUID.class), row.getLong(2)),
-                PendingDeletion.KEY,
+                HiddenConfig.DELETING.key(),
                 Sql.column("uuid", topicIds));
         if (!marked.isEmpty()) {
             Sql.Column ids = Sql.column("uuid", marked.keySet());

@@ -29,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** Every topic setting of Kafka 4.4, and Rowlock's own. */
 public final class TopicConfigs {
 
-    /** Begins the names under which a link stores its state among a topic's configs. They are not settings. */
-    public static final String LINK_STATE_PREFIX = "rowlock.link.";
-
     static final long MINUTE_MS = 60_000;
     static final long HOUR_MS = 60 * MINUTE_MS;
     private static final String UNBOUNDED = Long.toString(Long.MAX_VALUE);

@@ -138,7 +138,7 @@ public final class TopicSettings {
     private static Map<String, String> accepted(Map<String, String> own) {
         Map<String, String> accepted = new TreeMap<>();
         own.forEach((name, value) -> {
-            if (!name.startsWith(TopicConfigs.LINK_STATE_PREFIX)) {
+            if (!HiddenConfig.isHidden(name)) {
                 accepted.put(name, TopicConfigs.accept(name, value));
             }
         });

@@ -3,7 +3,7 @@ package io.rowlock.broker.backup.format;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.config.HiddenConfig;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -41,7 +41,7 @@ public record SavedTopic(
         return new SavedTopic(
                 topic.id(),
                 topic.name(),
-                LinkedTopic.settingsOf(topic.configs()),
+                HiddenConfig.settingsOf(topic.configs()),
                 lastEpoch,
                 complete,
                 topic.partitions().stream().map(PartitionInfo::targetReplicas).toList(),

@@ -12,6 +12,7 @@ import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.BrokerOverrides;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.config.InactiveTopicConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.RetentionConsumers;
@@ -50,7 +51,7 @@ final class ConfigEdits {
     /** Validates the topic's whole configuration, including settings that the request does not change. */
     ConfigChange.Edit ofTopic(ConfigAlteration alteration, FeatureLevels features) {
         return (current, overrides) -> {
-            Map<String, String> next = LinkedTopic.settingsOf(current);
+            Map<String, String> next = HiddenConfig.settingsOf(current);
             if (alteration.replacesAll()) {
                 next.keySet().removeIf(name -> !isActiveSafeguard(name, current));
             }
@@ -82,7 +83,7 @@ final class ConfigEdits {
                 TieringRules.checkOutagePolicy(next, features.isEnabled(Feature.RECOVERY));
                 SchemaConfigs.checkAvailable(current, next, features.isEnabled(Feature.SCHEMA_VALIDATION));
                 TieringRules.check(current, next, broker, features.isEnabled(Feature.OBJECT_STORAGE));
-                return new Replace(LinkedTopic.withSettings(
+                return new Replace(HiddenConfig.withSettings(
                         current, InactiveTopicConfigs.toStore(next, features.isEnabled(Feature.TOPIC_CONFIGS))));
             } catch (InvalidSettingException e) {
                 return new Reject(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));

@@ -5,6 +5,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.HiddenConfig;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.RetentionConsumers;
 import io.rowlock.broker.config.SchemaConfigs;
@@ -169,13 +170,13 @@ record CopiedSettings(Map<String, String> values, List<String> omitted) {
 
     /** Returns the topic's configs with these settings. It keeps the link state, and the settings that each cluster has for itself. */
     Map<String, String> addTo(Map<String, String> configs) {
-        Map<String, String> next = LinkedTopic.settingsOf(configs);
+        Map<String, String> next = HiddenConfig.settingsOf(configs);
         next.keySet().retainAll(LinkedTopic.LOCAL_SETTINGS);
         values.forEach(next::putIfAbsent);
         if (LinkedTopic.failbackMillis(configs) >= 0 && TieringConfigs.isEnabled(configs)) {
             // Only the bucket has the topic's older records.
             next.put(TieringConfigs.ENABLE.name(), "true");
         }
-        return LinkedTopic.withSettings(configs, next);
+        return HiddenConfig.withSettings(configs, next);
     }
 }

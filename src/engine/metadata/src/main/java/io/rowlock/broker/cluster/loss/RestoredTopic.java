@@ -1,13 +1,16 @@
 package io.rowlock.broker.cluster.loss;
 
-import io.rowlock.broker.config.TopicConfigs;
+import static io.rowlock.broker.cluster.image.FieldType.ID;
+import static io.rowlock.broker.cluster.image.FieldType.INT;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
+import io.rowlock.broker.config.HiddenConfig;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,30 +21,22 @@ import org.jspecify.annotations.Nullable;
  * @param ends by partition, the offset after the last restored record
  */
 public record RestoredTopic(UUID formerId, long atMillis, long manifest, int firstEpoch, List<Long> ends) {
-    private static final String KEY = TopicConfigs.LINK_STATE_PREFIX + "restored";
+    private static final FieldType<RestoredTopic> TYPE = FieldType.joined(
+            ',',
+            Layout.of(f -> new RestoredTopic(
+                    f.field("formerId", ID, RestoredTopic::formerId),
+                    f.field("restoredAt", LONG, RestoredTopic::atMillis),
+                    f.field("manifest", LONG, RestoredTopic::manifest),
+                    f.field("firstEpoch", INT, RestoredTopic::firstEpoch),
+                    f.rest("end", LONG, RestoredTopic::ends))));
 
     public static @Nullable RestoredTopic of(Map<String, String> configs) {
-        String value = configs.get(KEY);
-        if (value == null) {
-            return null;
-        }
-        String[] parts = value.split(",");
-        return new RestoredTopic(
-                UUID.fromString(parts[0]),
-                Long.parseLong(parts[1]),
-                Long.parseLong(parts[2]),
-                Integer.parseInt(parts[3]),
-                Stream.of(parts).skip(4).map(Long::valueOf).toList());
+        String value = HiddenConfig.RESTORED.get(configs);
+        return value == null ? null : TYPE.parse(value);
     }
 
     public Map<String, String> addTo(Map<String, String> configs) {
-        Map<String, String> next = new TreeMap<>(configs);
-        next.put(
-                KEY,
-                Stream.concat(Stream.<Object>of(formerId, atMillis, manifest, firstEpoch), ends.stream())
-                        .map(String::valueOf)
-                        .collect(Collectors.joining(",")));
-        return next;
+        return HiddenConfig.RESTORED.with(configs, TYPE.format(this));
     }
 
     /** 0 for a partition that was added later. */

@@ -1,8 +1,11 @@
 package io.rowlock.broker.cluster.undo;
 
-import io.rowlock.broker.config.TopicConfigs;
+import static io.rowlock.broker.cluster.image.FieldType.LONG;
+
+import io.rowlock.broker.cluster.image.FieldType;
+import io.rowlock.broker.cluster.image.Layout;
+import io.rowlock.broker.config.HiddenConfig;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,19 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param keepMillis how long the store keeps the topic's group offsets afterwards: twice the time for which it can be restored
  */
 public record PendingDeletion(long sinceMillis, long keepMillis) {
-    public static final String KEY = TopicConfigs.LINK_STATE_PREFIX + "deleting";
+    private static final FieldType<PendingDeletion> TYPE = FieldType.joined(
+            ',',
+            Layout.of(f -> new PendingDeletion(
+                    f.field("since", LONG, PendingDeletion::sinceMillis),
+                    f.field("keepMillis", LONG, PendingDeletion::keepMillis))));
 
     public static @Nullable PendingDeletion of(Map<String, String> configs) {
-        String value = configs.get(KEY);
-        if (value == null) {
-            return null;
-        }
-        String[] parts = value.split(",");
-        return new PendingDeletion(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+        String value = HiddenConfig.DELETING.get(configs);
+        return value == null ? null : TYPE.parse(value);
     }
 
     public static boolean isIn(Map<String, String> configs) {
-        return configs.containsKey(KEY);
+        return HiddenConfig.DELETING.isIn(configs);
     }
 
     /** Whether the topic's deletion has begun, and includes an upload. */
@@ -39,14 +42,10 @@ public record PendingDeletion(long sinceMillis, long keepMillis) {
 
     /** Keeps an earlier mark. */
     public Map<String, String> addTo(Map<String, String> configs) {
-        Map<String, String> next = new TreeMap<>(configs);
-        next.putIfAbsent(KEY, sinceMillis + "," + keepMillis);
-        return next;
+        return isIn(configs) ? configs : HiddenConfig.DELETING.with(configs, TYPE.format(this));
     }
 
     public static Map<String, String> removeFrom(Map<String, String> configs) {
-        Map<String, String> next = new TreeMap<>(configs);
-        next.remove(KEY);
-        return next;
+        return HiddenConfig.DELETING.with(configs, null);
     }
 }

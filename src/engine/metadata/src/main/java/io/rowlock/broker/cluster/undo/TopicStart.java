@@ -6,10 +6,9 @@ import static io.rowlock.broker.cluster.image.FieldType.LONG;
 import io.rowlock.broker.cluster.image.FieldType;
 import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.HiddenConfig;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Where the partitions of a re-created topic begin, so that no position of its predecessor covers one of its records. It is a hidden config.
@@ -28,11 +27,9 @@ public record TopicStart(int leaderEpoch, List<Long> offsets) {
                     f.field("leaderEpoch", INT, TopicStart::leaderEpoch),
                     f.rest("offset", LONG, TopicStart::offsets))));
 
-    private static final String KEY = TopicConfigs.LINK_STATE_PREFIX + "start";
-
     /** A topic that a link has taken over has the offsets of its source. */
     public static TopicStart of(Map<String, String> configs) {
-        String value = configs.get(KEY);
+        String value = HiddenConfig.START.get(configs);
         return value == null || LinkedTopic.of(configs) != null ? ZERO : TYPE.parse(value);
     }
 
@@ -41,11 +38,6 @@ public record TopicStart(int leaderEpoch, List<Long> offsets) {
     }
 
     public Map<String, String> addTo(Map<String, String> configs) {
-        if (equals(ZERO)) {
-            return configs;
-        }
-        Map<String, String> next = new TreeMap<>(configs);
-        next.put(KEY, TYPE.format(this));
-        return next;
+        return equals(ZERO) ? configs : HiddenConfig.START.with(configs, TYPE.format(this));
     }
 }

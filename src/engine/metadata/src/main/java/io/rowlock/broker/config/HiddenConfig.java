@@ -1,0 +1,81 @@
+package io.rowlock.broker.config;
+
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state that is stored among a topic's configs, where clients can neither see nor change it. It begins and ends with the topic,
+ * and a restore never separates the two.
+ *
+ * <p>All names begin with {@code rowlock.link.}, also those that do not concern links, because that is the prefix which older releases
+ * and the SQL views hide.
+ */
+public enum HiddenConfig {
+    /** Has a {@code PendingDeletion}. */
+    DELETING("deleting"),
+    /** Has a {@code RestoredTopic}. */
+    RESTORED("restored"),
+    /** Has a {@code TopicStart}. */
+    START("start"),
+
+    // The parts of a LinkedTopic
+    LINK_NAME("name"),
+    COPY_ID("copy.id"),
+    SOURCE_TOPIC_ID("source.topic.id"),
+    LINK_STATE("state"),
+    COPIED_ENDS("copied.ends"),
+    BOUNDARIES("boundaries"),
+    FAILBACK_AT("failback.ms"),
+    FAILOVER_AT("failover.ms"),
+    SEALED("sealed");
+
+    private static final String PREFIX = "rowlock.link.";
+
+    private final String key;
+
+    HiddenConfig(String suffix) {
+        this.key = PREFIX + suffix;
+    }
+
+    /** The name among the configs. */
+    public String key() {
+        return key;
+    }
+
+    public boolean isIn(Map<String, String> configs) {
+        return configs.containsKey(key);
+    }
+
+    /** Returns the stored text, or null. */
+    public @Nullable String get(Map<String, String> configs) {
+        return configs.get(key);
+    }
+
+    /** Returns a modifiable copy of {@code configs} with this text. Null removes the config. */
+    public Map<String, String> with(Map<String, String> configs, @Nullable String text) {
+        Map<String, String> next = new TreeMap<>(configs);
+        next.compute(key, (name, before) -> text);
+        return next;
+    }
+
+    /** Also true for the hidden configs of later releases. */
+    public static boolean isHidden(String name) {
+        return name.startsWith(PREFIX);
+    }
+
+    /** A modifiable copy of the configs that are topic settings. */
+    public static Map<String, String> settingsOf(Map<String, String> configs) {
+        Map<String, String> settings = new TreeMap<>(configs);
+        settings.keySet().removeIf(HiddenConfig::isHidden);
+        return settings;
+    }
+
+    /** Returns {@code configs} with other topic settings, and with its hidden configs unchanged. */
+    public static Map<String, String> withSettings(Map<String, String> configs, Map<String, String> settings) {
+        Map<String, String> next = new TreeMap<>(configs);
+        next.keySet().removeIf(name -> !isHidden(name));
+        next.putAll(settings);
+        return next;
+    }
+}
