@@ -1,6 +1,6 @@
 package io.rowlock.embedded;
 
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.embedded.BrokerAdmin.Requests;
 import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.message.DescribeConfigsRequest;

@@ -12,7 +12,7 @@ import io.rowlock.broker.cluster.link.LinkDefinition;
 import io.rowlock.broker.cluster.security.AuthenticatingNodes;
 import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.config.StartupSettings;
-import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.registry.store.SchemaEntry;
 import java.io.IOException;
 import java.io.PrintWriter;

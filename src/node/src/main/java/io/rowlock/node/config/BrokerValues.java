@@ -1,12 +1,12 @@
 package io.rowlock.node.config;
 
-import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.GroupValues;
 import io.rowlock.broker.config.InvalidSettingException;
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.TieringConfigs;
 import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.broker.GroupValues;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.PrincipalMappingRules;
 import io.rowlock.broker.security.sasl.InitialUser;

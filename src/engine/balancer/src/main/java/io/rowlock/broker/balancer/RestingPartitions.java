@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.planner.Mobility;
 import io.rowlock.ports.Clock;
 import java.time.Duration;

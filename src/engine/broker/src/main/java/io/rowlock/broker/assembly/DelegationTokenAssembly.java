@@ -4,7 +4,7 @@ import io.rowlock.broker.api.MetadataUpdates;
 import io.rowlock.broker.api.token.DelegationTokenApis;
 import io.rowlock.broker.api.token.TokenRequests;
 import io.rowlock.broker.cluster.store.MetadataStore;
-import io.rowlock.broker.config.DelegationTokenSettings;
+import io.rowlock.broker.config.security.DelegationTokenSettings;
 import io.rowlock.broker.security.sasl.DelegationTokenLogins;
 import io.rowlock.broker.security.token.ExpiredTokenRemover;
 import io.rowlock.broker.security.token.TokenKey;

@@ -4,7 +4,7 @@ import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.api.topics.AutoTopicCreation;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.loss.Loss;
-import io.rowlock.broker.config.SchemaConfigs;
+import io.rowlock.broker.config.topic.SchemaConfigs;
 import io.rowlock.broker.outbox.OutboxRelay;
 import io.rowlock.broker.outbox.RelayEnvironment;
 import io.rowlock.broker.outbox.leader.OutboxAppendService;

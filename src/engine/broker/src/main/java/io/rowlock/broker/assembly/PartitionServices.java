@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.CleanerValues;
+import io.rowlock.broker.config.broker.CleanerValues;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.DamageReports;
 import io.rowlock.broker.partition.LogStartOffsetManager;

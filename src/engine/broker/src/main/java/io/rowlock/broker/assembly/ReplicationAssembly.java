@@ -6,7 +6,7 @@ import io.rowlock.broker.api.fetch.FetchSessionQuota;
 import io.rowlock.broker.api.fetch.ReplicaFetchHandler;
 import io.rowlock.broker.cluster.election.PeerObserver;
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.broker.partition.ReplicaManager;
 import io.rowlock.broker.replication.FetcherContext;
 import io.rowlock.broker.replication.FetcherLimits;

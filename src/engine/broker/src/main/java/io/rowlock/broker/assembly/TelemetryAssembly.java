@@ -1,7 +1,7 @@
 package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.api.telemetry.TelemetryApis;
-import io.rowlock.broker.config.TelemetrySettings;
+import io.rowlock.broker.config.broker.TelemetrySettings;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.telemetry.PushingClients;
 

@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.membership.Membership;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.DemotionSettings;
+import io.rowlock.broker.config.replication.DemotionSettings;
 import io.rowlock.broker.partition.storage.DiskReserve;
 import io.rowlock.broker.peer.PeerRequests;
 import io.rowlock.ports.Clock;

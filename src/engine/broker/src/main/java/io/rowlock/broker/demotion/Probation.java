@@ -2,7 +2,7 @@ package io.rowlock.broker.demotion;
 
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.broker.config.DemotionSettings;
+import io.rowlock.broker.config.replication.DemotionSettings;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;

@@ -4,7 +4,7 @@ import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.consumer.ConsumerId;
 import io.rowlock.broker.consumer.ConsumerKind;
 import io.rowlock.broker.consumer.ConsumerStatus;

@@ -3,7 +3,7 @@ package io.rowlock.broker.lag;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.consumer.ConsumerProgress;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;

@@ -1,10 +1,10 @@
 package io.rowlock.broker.telemetry;
 
 import io.rowlock.broker.config.InvalidSettingException;
-import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingSource;
-import io.rowlock.broker.config.SettingType;
 import io.rowlock.broker.config.SettingValue;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.SettingType;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.regex.RejectedPatternException;
 import io.rowlock.regex.UserPattern;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.wire;
 
 import io.netty.buffer.ByteBufUtil;
-import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.security.SaslMechanism;
 import io.rowlock.broker.security.sasl.Authenticator;
 import io.rowlock.broker.security.sasl.Login;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.group;
 
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.GroupValues;
+import io.rowlock.broker.config.broker.GroupValues;
 import io.rowlock.broker.config.group.GroupDefaults;
 import io.rowlock.broker.group.classic.ClassicGroupSettings;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.transaction;
 
 import io.rowlock.broker.alert.AlertSink;
-import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.config.broker.TransactionSettings;
 import io.rowlock.broker.coordinator.slot.SlotManager;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;

@@ -5,7 +5,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
-import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.config.broker.TransactionSettings;
 import io.rowlock.broker.coordinator.slot.SlotManager;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;

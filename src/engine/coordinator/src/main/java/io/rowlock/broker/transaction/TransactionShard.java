@@ -1,6 +1,6 @@
 package io.rowlock.broker.transaction;
 
-import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.config.broker.TransactionSettings;
 import io.rowlock.broker.coordinator.queue.OperationQueue;
 import io.rowlock.broker.coordinator.slot.CoordinatorShard;
 import io.rowlock.broker.coordinator.slot.SlotManager;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.broker.alert.AlertSink;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.store.SeenWriteSequences;
-import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.config.broker.TransactionSettings;
 import io.rowlock.broker.coordinator.store.group.OffsetCommit;
 import io.rowlock.broker.coordinator.store.group.OffsetKey;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;

@@ -1,5 +1,6 @@
 package io.rowlock.broker.config;
 
+import io.rowlock.broker.config.broker.BrokerConfigs;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,30 @@
 package io.rowlock.broker.config;
 
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.broker.CleanerValues;
+import io.rowlock.broker.config.broker.ContinuationConfigs;
+import io.rowlock.broker.config.broker.ErasureConfigs;
+import io.rowlock.broker.config.broker.GroupValues;
+import io.rowlock.broker.config.broker.OffsetsTopicConfigs;
+import io.rowlock.broker.config.broker.RequestLimits;
+import io.rowlock.broker.config.broker.ScrubConfigs;
+import io.rowlock.broker.config.broker.TelemetrySettings;
+import io.rowlock.broker.config.broker.TransactionConfigs;
+import io.rowlock.broker.config.broker.TransactionSettings;
 import io.rowlock.broker.config.group.GroupDefaults;
+import io.rowlock.broker.config.replication.BalancerValues;
+import io.rowlock.broker.config.replication.DemotionSettings;
+import io.rowlock.broker.config.replication.LeaderRebalanceValues;
+import io.rowlock.broker.config.replication.LeadershipConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReplicationValues;
+import io.rowlock.broker.config.replication.ThrottleValues;
+import io.rowlock.broker.config.security.AuthorizationConfigs;
+import io.rowlock.broker.config.security.DelegationTokenConfigs;
+import io.rowlock.broker.config.security.DelegationTokenSettings;
+import io.rowlock.broker.config.security.SaslConfigs;
+import io.rowlock.broker.config.security.SaslSettings;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -296,7 +320,7 @@ public final class BrokerSettings {
         return SettingDescriptions.describeAllNodes(layers);
     }
 
-    SettingLayers layers() {
+    public SettingLayers layers() {
         return layers;
     }
 }

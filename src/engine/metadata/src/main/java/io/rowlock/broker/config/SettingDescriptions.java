@@ -1,6 +1,10 @@
 package io.rowlock.broker.config;
 
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReplicationConfigs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,9 @@
 package io.rowlock.broker.config;
 
-import io.rowlock.broker.config.Setting.BrokerName;
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.Setting.BrokerName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,10 +11,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Looks up broker settings in their sources: this node's overrides, the cluster's overrides, static values and defaults. */
-final class SettingLayers {
+public final class SettingLayers {
 
     /** The longest duration that fits into nanoseconds: 292 years. */
-    static final long DURATION_MS_MAX = Long.MAX_VALUE / 1_000_000;
+    public static final long DURATION_MS_MAX = Long.MAX_VALUE / 1_000_000;
 
     /** The values from one source, in canonical form. */
     private record Layer(SettingSource source, Map<String, String> values) {}
@@ -28,7 +30,7 @@ final class SettingLayers {
     }
 
     /** Returns the static values with these overrides. */
-    SettingLayers with(BrokerOverrides overrides, int thisNode) {
+    public SettingLayers with(BrokerOverrides overrides, int thisNode) {
         return new SettingLayers(
                 valuesOf(SettingSource.STATIC_BROKER_CONFIG), overrides.allNodes(), overrides.ofNode(thisNode));
     }
@@ -55,7 +57,7 @@ final class SettingLayers {
      * own name. A value under a finer synonym, such as {@code log.retention.ms} for {@code log.retention.hours}, is
      * omitted even if it wins.
      */
-    List<Candidate> candidates(String name) {
+    public List<Candidate> candidates(String name) {
         return allCandidates(BrokerConfigs.synonyms(name)).stream()
                 .dropWhile(candidate -> !candidate.name().equals(name))
                 .toList();
@@ -84,7 +86,7 @@ final class SettingLayers {
      * The broker's default for a topic setting. The source counts before the unit: any dynamic synonym wins over any
      * static one.
      */
-    String topicDefault(Setting topicSetting) {
+    public String topicDefault(Setting topicSetting) {
         for (Layer layer : layers) {
             for (BrokerName name : topicSetting.brokerNames()) {
                 String value = layer.values().get(name.name());
@@ -107,7 +109,7 @@ final class SettingLayers {
     }
 
     @Nullable
-    String valueOrNull(Setting setting) {
+    public String valueOrNull(Setting setting) {
         for (Layer layer : layers) {
             String value = layer.values().get(setting.name());
             if (value != null) {
@@ -117,7 +119,7 @@ final class SettingLayers {
         return setting.defaultValue();
     }
 
-    String value(Setting setting) {
+    public String value(Setting setting) {
         String value = valueOrNull(setting);
         if (value == null) {
             throw new IllegalStateException("broker setting " + setting.name() + " has no value");
@@ -125,19 +127,19 @@ final class SettingLayers {
         return value;
     }
 
-    Duration durationOf(Setting millis) {
+    public Duration durationOf(Setting millis) {
         return Duration.ofMillis(Math.min(DURATION_MS_MAX, longOf(millis)));
     }
 
-    boolean booleanOf(Setting setting) {
+    public boolean booleanOf(Setting setting) {
         return Boolean.parseBoolean(value(setting));
     }
 
-    long longOf(Setting setting) {
+    public long longOf(Setting setting) {
         return Long.parseLong(value(setting));
     }
 
-    int intOf(Setting setting) {
+    public int intOf(Setting setting) {
         return Integer.parseInt(value(setting));
     }
 }

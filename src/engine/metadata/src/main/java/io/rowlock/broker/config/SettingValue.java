@@ -1,5 +1,6 @@
 package io.rowlock.broker.config;
 
+import io.rowlock.broker.config.definition.Setting;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

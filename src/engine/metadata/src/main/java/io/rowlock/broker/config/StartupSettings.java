@@ -1,5 +1,8 @@
 package io.rowlock.broker.config;
 
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,13 @@
 package io.rowlock.broker.config;
 
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.topic.CompressionChoice;
+import io.rowlock.broker.config.topic.RetentionConsumers;
+import io.rowlock.broker.config.topic.SchemaConfigs;
+import io.rowlock.broker.config.topic.SchemaRule;
+import io.rowlock.broker.config.topic.TieringSettings;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.protocol.record.Compression;
 import io.rowlock.protocol.record.TimestampType;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 /**
- * Definitions of Kafka's topic and broker settings, and typed views of their effective values. Depends on no other
- * package of the broker.
+ * The effective values of the topic and broker settings, which the subpackages define. Depends on no other package of
+ * the broker.
  */
 @NullMarked
 package io.rowlock.broker.config;

@@ -1,6 +1,6 @@
 package io.rowlock.broker.consumer;
 
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import java.util.Map;
 
 /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.broker.GroupValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

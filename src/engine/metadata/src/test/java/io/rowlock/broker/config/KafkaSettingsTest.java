@@ -3,6 +3,16 @@ package io.rowlock.broker.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.broker.ContinuationConfigs;
+import io.rowlock.broker.config.broker.ErasureConfigs;
+import io.rowlock.broker.config.broker.NodeConfigs;
+import io.rowlock.broker.config.broker.OffsetsTopicConfigs;
+import io.rowlock.broker.config.broker.ScrubConfigs;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.replication.BalancerConfigs;
+import io.rowlock.broker.config.replication.DemotionSettings;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -25,7 +35,7 @@ class KafkaSettingsTest {
     }
 
     static Stream<Arguments> kafkaBrokerSettings() throws IOException {
-        return lines("kafka-broker-settings.tsv");
+        return lines("broker/kafka-broker-settings.tsv");
     }
 
     @ParameterizedTest
@@ -87,7 +97,7 @@ class KafkaSettingsTest {
                                         "transactional.id.max.count",
                                         "transaction.max.partitions")
                                 .contains(name)))
-                .isSubsetOf(lines("kafka-broker-settings.tsv")
+                .isSubsetOf(lines("broker/kafka-broker-settings.tsv")
                         .map(KafkaSettingsTest::name)
                         .toList());
     }
@@ -176,7 +186,7 @@ class KafkaSettingsTest {
     /** Such a setting could not be set for all nodes. */
     @Test
     void noSettingWithAnEffectIsPerBrokerInKafka() throws IOException {
-        assertThat(lines("kafka-broker-settings.tsv")
+        assertThat(lines("broker/kafka-broker-settings.tsv")
                         .filter(line -> ((List<?>) line.get()[0]).get(3).equals("per-broker"))
                         .map(line -> BrokerConfigs.find(name(line))))
                 .isNotEmpty()

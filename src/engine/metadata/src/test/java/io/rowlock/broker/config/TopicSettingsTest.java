@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.protocol.record.Compression;
 import io.rowlock.protocol.record.CompressionType;
 import io.rowlock.protocol.record.TimestampType;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.link.LinkedTopic;
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.FlushPolicy;
 import io.rowlock.log.LogConfig;

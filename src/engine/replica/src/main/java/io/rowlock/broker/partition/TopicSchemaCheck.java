@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.rowlock.broker.config.SchemaRule;
+import io.rowlock.broker.config.topic.SchemaRule;
 import io.rowlock.ports.schema.FramedPayload;
 import io.rowlock.ports.schema.InvalidPayloadException;
 import io.rowlock.ports.schema.RecordSchemas;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.replication;
 
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.ReplicationValues;
+import io.rowlock.broker.config.replication.ReplicationValues;
 import io.rowlock.net.ConnectionLimits;
 import java.time.Duration;
 

@@ -14,7 +14,7 @@ import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.cluster.store.ReplicaCondition;
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.partition.cleaner.CleanerSettings;
 import io.rowlock.broker.partition.cleaner.LogCleaner;
 import io.rowlock.broker.partition.isr.IsrChangeSender;

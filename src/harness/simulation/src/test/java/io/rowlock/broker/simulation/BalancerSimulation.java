@@ -10,7 +10,7 @@ import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.Reassignment;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.broker.partition.storage.Durability;
 import io.rowlock.testkit.SimRandom;
 import java.time.Duration;

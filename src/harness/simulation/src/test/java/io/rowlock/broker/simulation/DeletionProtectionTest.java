@@ -6,7 +6,7 @@ import io.rowlock.broker.api.configs.ResourceTypes;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.store.DeleteTopicResult;
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.link.LinkOperation;
 import io.rowlock.protocol.message.AlterLinkRequest;

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.RawConnection;

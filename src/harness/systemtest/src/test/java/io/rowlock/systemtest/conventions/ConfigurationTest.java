@@ -5,11 +5,11 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.rowlock.broker.config.BrokerConfigs;
-import io.rowlock.broker.config.NodeConfigs;
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.broker.NodeConfigs;
+import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.group.GroupConfigs;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.node.config.NodeKeys;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.docs.MarkdownTable;

@@ -3,7 +3,7 @@ package io.rowlock.systemtest.conventions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.rowlock.broker.config.NodeConfigs;
+import io.rowlock.broker.config.broker.NodeConfigs;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.SharedBroker;
 import io.rowlock.systemtest.Target;

@@ -4,8 +4,8 @@ import static io.rowlock.node.config.NodeKeys.BROKER;
 import static io.rowlock.node.config.NodeKeys.LISTENERS;
 import static io.rowlock.node.config.NodeKeys.ROOT;
 
-import io.rowlock.broker.config.BrokerConfigs;
 import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.broker.BrokerConfigs;
 import io.rowlock.node.config.ListenerSettings;
 import io.rowlock.node.config.NodeKey;
 import io.rowlock.node.config.NodeKeys;

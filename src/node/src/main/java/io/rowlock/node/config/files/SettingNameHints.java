@@ -1,8 +1,8 @@
 package io.rowlock.node.config.files;
 
-import io.rowlock.broker.config.BrokerConfigs;
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.node.config.NodeKeys;
 import java.util.Locale;
 import java.util.Map;

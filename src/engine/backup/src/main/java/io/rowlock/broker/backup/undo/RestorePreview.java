@@ -3,7 +3,7 @@ package io.rowlock.broker.backup.undo;
 import io.rowlock.broker.backup.format.SavedTopic;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.undo.TopicStart;
-import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.protocol.message.RestoreTopicResponse;
 import java.util.ArrayList;
 import java.util.List;

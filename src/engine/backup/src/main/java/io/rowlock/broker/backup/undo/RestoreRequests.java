@@ -14,7 +14,7 @@ import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.undo.TopicRestore;
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ErrorCode;

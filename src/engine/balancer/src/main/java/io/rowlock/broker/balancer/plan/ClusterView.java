@@ -2,7 +2,7 @@ package io.rowlock.broker.balancer.plan;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.config.BalancerValues;
+import io.rowlock.broker.config.replication.BalancerValues;
 import io.rowlock.planner.Mobility;
 import java.util.Map;
 import java.util.Set;

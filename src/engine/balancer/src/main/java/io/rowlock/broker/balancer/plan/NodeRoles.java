@@ -3,7 +3,7 @@ package io.rowlock.broker.balancer.plan;
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.planner.RackSpread;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.rowlock.broker.api.audit;
 
 import io.rowlock.broker.api.configs.ResourceTypes;
-import io.rowlock.broker.config.BrokerConfigs;
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.broker.BrokerConfigs;
+import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.broker.config.group.GroupConfigs;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.broker.telemetry.Subscription;
 import io.rowlock.protocol.message.AlterConfigsRequest;
 import io.rowlock.protocol.message.AlterConfigsResponse;

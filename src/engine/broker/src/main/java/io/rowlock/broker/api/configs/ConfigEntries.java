@@ -1,9 +1,9 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingSource;
 import io.rowlock.broker.config.SettingValue;
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.definition.Setting;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import java.util.ArrayList;

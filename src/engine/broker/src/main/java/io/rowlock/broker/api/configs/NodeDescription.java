@@ -2,10 +2,10 @@ package io.rowlock.broker.api.configs;
 
 import io.rowlock.broker.cluster.image.Endpoint;
 import io.rowlock.broker.cluster.image.NodeInfo;
-import io.rowlock.broker.config.NodeConfigs;
-import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingSource;
 import io.rowlock.broker.config.SettingValue;
+import io.rowlock.broker.config.broker.NodeConfigs;
+import io.rowlock.broker.config.definition.Setting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

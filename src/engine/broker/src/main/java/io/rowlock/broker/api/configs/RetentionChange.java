@@ -1,7 +1,7 @@
 package io.rowlock.broker.api.configs;
 
-import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.TopicSettings;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.TimestampLookup;

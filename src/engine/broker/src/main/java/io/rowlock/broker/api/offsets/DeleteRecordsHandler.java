@@ -7,7 +7,7 @@ import io.rowlock.broker.cluster.backup.DeletedRecords;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.partition.DeleteRecordsOutcome;
 import io.rowlock.broker.partition.LogStartOffsetManager;
 import io.rowlock.broker.partition.Partition;

@@ -9,7 +9,7 @@ import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.protocol.message.DescribeBalancerRequest;
 import io.rowlock.protocol.message.DescribeBalancerResponse;
 import io.rowlock.protocol.message.DescribeBalancerResponse.DescribedMove;

@@ -3,7 +3,7 @@ package io.rowlock.broker.api.topics;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.rowlock.protocol.message.DeleteTopicsResponse;

@@ -4,7 +4,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
 import io.rowlock.broker.cluster.rules.RollbackCheck;
 import io.rowlock.broker.cluster.undo.SavedOffset;
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.coordinator.store.CoordinatorStore;
 import io.rowlock.broker.coordinator.store.WriteValidator;

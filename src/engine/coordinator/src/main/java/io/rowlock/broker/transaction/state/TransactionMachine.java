@@ -3,7 +3,7 @@ package io.rowlock.broker.transaction.state;
 import static io.rowlock.broker.coordinator.store.transaction.ProducerEpochs.NO_PRODUCER_ID;
 
 import io.rowlock.broker.cluster.image.PartitionId;
-import io.rowlock.broker.config.TransactionSettings;
+import io.rowlock.broker.config.broker.TransactionSettings;
 import io.rowlock.broker.coordinator.store.transaction.ProducerEpochs;
 import io.rowlock.broker.coordinator.store.transaction.TransactionSnapshot;
 import io.rowlock.broker.coordinator.store.transaction.TransactionState;

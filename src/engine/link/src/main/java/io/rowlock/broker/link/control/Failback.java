@@ -5,7 +5,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.ConfigResource;
-import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.SourceRequest;
 import io.rowlock.broker.link.spi.LinkEnvironment;

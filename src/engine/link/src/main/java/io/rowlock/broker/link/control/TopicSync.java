@@ -10,7 +10,7 @@ import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import io.rowlock.broker.link.source.LinkClient;
 import io.rowlock.broker.link.source.LinkException;
 import io.rowlock.broker.link.source.SourceTopics;

@@ -9,7 +9,7 @@ import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
-import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -10,7 +10,7 @@ import io.rowlock.broker.cluster.image.Layout;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
-import io.rowlock.broker.config.BalancerValues;
+import io.rowlock.broker.config.replication.BalancerValues;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

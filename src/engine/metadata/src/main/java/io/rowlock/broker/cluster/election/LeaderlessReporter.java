@@ -7,7 +7,7 @@ import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.PartitionSummaries;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.config.TieringConfigs;
+import io.rowlock.broker.config.topic.TieringConfigs;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.time.Instant;

@@ -9,7 +9,7 @@ import io.rowlock.broker.cluster.store.ElectionOutcome;
 import io.rowlock.broker.cluster.store.ElectionType;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.LeaderRebalanceValues;
+import io.rowlock.broker.config.replication.LeaderRebalanceValues;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.ports.Scheduler;

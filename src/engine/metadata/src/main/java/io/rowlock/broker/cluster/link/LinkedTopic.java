@@ -11,10 +11,10 @@ import static io.rowlock.broker.config.HiddenConfig.SEALED;
 import static io.rowlock.broker.config.HiddenConfig.SOURCE_TOPIC_ID;
 
 import io.rowlock.broker.cluster.image.FieldType;
-import io.rowlock.broker.config.DeletionProtection;
 import io.rowlock.broker.config.HiddenConfig;
-import io.rowlock.broker.config.TieringConfigs;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.topic.DeletionProtection;
+import io.rowlock.broker.config.topic.TieringConfigs;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -5,7 +5,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.TopicConfigs;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;

@@ -8,7 +8,7 @@ import io.rowlock.broker.cluster.balance.Refusal;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.store.Reassignment;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

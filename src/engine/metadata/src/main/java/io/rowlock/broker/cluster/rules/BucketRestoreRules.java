@@ -21,7 +21,7 @@ import io.rowlock.broker.cluster.security.RestoredRights;
 import io.rowlock.broker.cluster.state.EntryPolicy;
 import io.rowlock.broker.cluster.store.ProducerIdFloor;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.rowlock.broker.cluster.rules;
 
 import io.rowlock.broker.cluster.rollcall.RollCall;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;

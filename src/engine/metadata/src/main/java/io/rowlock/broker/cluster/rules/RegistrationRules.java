@@ -18,7 +18,7 @@ import io.rowlock.broker.cluster.store.NodeRegistration;
 import io.rowlock.broker.cluster.store.RegistrationResult;
 import io.rowlock.broker.cluster.store.UnregisterResult;
 import io.rowlock.broker.config.BrokerOverrides;
-import io.rowlock.broker.config.ReassignmentConfigs;
+import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -16,7 +16,7 @@ import io.rowlock.broker.cluster.undo.DeletedName;
 import io.rowlock.broker.cluster.undo.PendingDeletion;
 import io.rowlock.broker.cluster.undo.TopicRestore;
 import io.rowlock.broker.cluster.undo.TopicStart;
-import io.rowlock.broker.config.DeletionProtection;
+import io.rowlock.broker.config.topic.DeletionProtection;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,17 +1,17 @@
 package io.rowlock.broker.config.group;
 
-import static io.rowlock.broker.config.SettingType.BOOLEAN;
-import static io.rowlock.broker.config.SettingType.INT;
-import static io.rowlock.broker.config.SettingType.LIST;
-import static io.rowlock.broker.config.SettingType.LONG;
-import static io.rowlock.broker.config.SettingType.STRING;
-import static io.rowlock.broker.config.ValueRule.atLeast;
-import static io.rowlock.broker.config.ValueRule.oneOf;
+import static io.rowlock.broker.config.definition.SettingType.BOOLEAN;
+import static io.rowlock.broker.config.definition.SettingType.INT;
+import static io.rowlock.broker.config.definition.SettingType.LIST;
+import static io.rowlock.broker.config.definition.SettingType.LONG;
+import static io.rowlock.broker.config.definition.SettingType.STRING;
+import static io.rowlock.broker.config.definition.ValueRule.atLeast;
+import static io.rowlock.broker.config.definition.ValueRule.oneOf;
 import static java.lang.Integer.MAX_VALUE;
 
 import io.rowlock.broker.config.InvalidSettingException;
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.ValueRule;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.ValueRule;
 import io.rowlock.ports.DidYouMean;
 import java.util.ArrayList;
 import java.util.Collection;

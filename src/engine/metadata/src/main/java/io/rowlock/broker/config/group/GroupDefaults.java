@@ -1,11 +1,11 @@
 package io.rowlock.broker.config.group;
 
 import io.rowlock.broker.config.InvalidSettingException;
-import io.rowlock.broker.config.Setting;
 import io.rowlock.broker.config.SettingSource;
-import io.rowlock.broker.config.SettingType;
 import io.rowlock.broker.config.SettingValue;
 import io.rowlock.broker.config.SettingValue.Candidate;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.SettingType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package io.rowlock.broker.config.group;
 
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.SettingType;
-import io.rowlock.broker.config.ValueRule;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.SettingType;
+import io.rowlock.broker.config.definition.ValueRule;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;

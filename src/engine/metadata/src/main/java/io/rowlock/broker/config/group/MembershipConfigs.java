@@ -2,9 +2,9 @@ package io.rowlock.broker.config.group;
 
 import static java.lang.Integer.MAX_VALUE;
 
-import io.rowlock.broker.config.Setting;
-import io.rowlock.broker.config.SettingType;
-import io.rowlock.broker.config.ValueRule;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.SettingType;
+import io.rowlock.broker.config.definition.ValueRule;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.rowlock.broker.partition.storage;
 
-import io.rowlock.broker.config.RetentionConsumers;
+import io.rowlock.broker.config.topic.RetentionConsumers;
 import io.rowlock.log.retention.ConsumerHold;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

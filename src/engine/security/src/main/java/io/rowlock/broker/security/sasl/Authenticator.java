@@ -1,7 +1,7 @@
 package io.rowlock.broker.security.sasl;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
-import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.security.AuditLog;

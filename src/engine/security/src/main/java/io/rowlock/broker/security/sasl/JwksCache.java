@@ -1,6 +1,6 @@
 package io.rowlock.broker.security.sasl;
 
-import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.ports.Backoff;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.async.OutageLogger;

@@ -2,7 +2,7 @@ package io.rowlock.broker.security.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.net.credentials.KeyStores;
 import io.rowlock.net.http.HttpCall;
 import io.rowlock.ports.Clock;

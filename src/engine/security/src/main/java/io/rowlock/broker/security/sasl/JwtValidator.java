@@ -1,6 +1,6 @@
 package io.rowlock.broker.security.sasl;
 
-import io.rowlock.broker.config.SaslSettings;
+import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.security.Principal;
 import io.rowlock.broker.security.sasl.LoginStep.Failure;
 import io.rowlock.ports.Clock;

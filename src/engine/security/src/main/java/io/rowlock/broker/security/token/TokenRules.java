@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.rowlock.broker.cluster.feature.Feature;
 import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
-import io.rowlock.broker.config.DelegationTokenSettings;
+import io.rowlock.broker.config.security.DelegationTokenSettings;
 import io.rowlock.protocol.ErrorCode;
 import java.util.Collection;
 import java.util.List;

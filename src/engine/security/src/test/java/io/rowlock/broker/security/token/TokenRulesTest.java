@@ -14,7 +14,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.EntryEditor;
 import io.rowlock.broker.cluster.image.EntryKind;
 import io.rowlock.broker.cluster.memory.InMemoryMetadataStore;
-import io.rowlock.broker.config.DelegationTokenSettings;
+import io.rowlock.broker.config.security.DelegationTokenSettings;
 import io.rowlock.broker.security.token.TokenRules.Result;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;

@@ -1,8 +1,0 @@
-package io.rowlock.broker.config;
-
-/** The importance of a setting, as in Kafka's documentation. */
-public enum Importance {
-    HIGH,
-    MEDIUM,
-    LOW
-}

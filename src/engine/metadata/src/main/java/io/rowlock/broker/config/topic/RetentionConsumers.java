@@ -1,0 +1,99 @@
+package io.rowlock.broker.config.topic;
+
+import io.rowlock.broker.config.InvalidSettingException;
+import io.rowlock.broker.config.definition.Setting;
+import io.rowlock.broker.config.definition.SettingType;
+import io.rowlock.broker.config.definition.ValueRule;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The consumers that a topic's retention waits for.
+ *
+ * @param names each is a consumer's name, or a prefix with {@code *}
+ * @param maxMillis the longest delay
+ */
+public record RetentionConsumers(List<String> names, long maxMillis) {
+
+    public static final String NAMES = "retention.consumers";
+    public static final String MAX_MS = "retention.consumers.max.ms";
+
+    private static final int NAMES_MAX = 100;
+    private static final int NAME_LENGTH_MAX = 255;
+    private static final long DEFAULT_MAX_MILLIS = Duration.ofDays(30).toMillis();
+
+    public static final List<Setting> ALL = List.of(
+            Setting.named(NAMES, SettingType.LIST, "")
+                    .validatedBy(RetentionConsumers::violation)
+                    .documented("The consumers that retention.ms and delete.retention.ms wait for: names, or prefixes"
+                            + " that end with *."),
+            Setting.named(MAX_MS, SettingType.LONG, Long.toString(DEFAULT_MAX_MILLIS))
+                    .validatedBy(ValueRule.atLeast(0))
+                    .documented("The longest time for which retention.consumers delays the deletion of a record."));
+
+    private static @Nullable String violation(String value) {
+        List<String> names = split(value);
+        return names.size() <= NAMES_MAX && names.stream().allMatch(RetentionConsumers::isValid)
+                ? null
+                : "at most " + NAMES_MAX + " names of 1 to " + NAME_LENGTH_MAX
+                        + " characters, separated by commas. Only the last character of a name may be *";
+    }
+
+    private static boolean isValid(String name) {
+        return !name.isEmpty()
+                && name.length() <= NAME_LENGTH_MAX
+                && name.lastIndexOf('*', name.length() - 2) < 0
+                && name.chars().noneMatch(Character::isISOControl);
+    }
+
+    private static List<String> split(String value) {
+        return value.isEmpty() ? List.of() : List.of(value.split(",", -1));
+    }
+
+    /** @param configs a topic's own settings, in canonical form. No broker setting gives these a default */
+    public static RetentionConsumers of(Map<String, String> configs) {
+        String max = configs.get(MAX_MS);
+        return new RetentionConsumers(
+                split(configs.getOrDefault(NAMES, "")), max == null ? DEFAULT_MAX_MILLIS : Long.parseLong(max));
+    }
+
+    public static boolean isSetting(String name) {
+        return name.equals(NAMES) || name.equals(MAX_MS);
+    }
+
+    /** Release 960139fc stops serving a topic that has one of the settings. */
+    public static void checkAvailable(Map<String, String> configs, boolean featureEnabled) {
+        if (!featureEnabled && configs.keySet().stream().anyMatch(RetentionConsumers::isSetting)) {
+            throw new InvalidSettingException(
+                    NAMES, NAMES + " needs the feature rowlock.consumer.version. Upgrade all nodes, then raise it.");
+        }
+    }
+
+    public static boolean isPrefix(String name) {
+        return name.endsWith("*");
+    }
+
+    /** @param name one of {@link #names} */
+    public static boolean matches(String name, String consumer) {
+        return isPrefix(name) ? consumer.startsWith(name.substring(0, name.length() - 1)) : consumer.equals(name);
+    }
+
+    public boolean includes(String consumer) {
+        return names.stream().anyMatch(name -> matches(name, consumer));
+    }
+
+    /** The settings whose change to {@code next} can end a delay. */
+    public List<String> shortenedIn(RetentionConsumers next) {
+        List<String> settings = new ArrayList<>();
+        if (!names.stream().allMatch(next::includes)) {
+            settings.add(NAMES);
+        }
+        if (!names.isEmpty() && next.maxMillis < maxMillis) {
+            settings.add(MAX_MS);
+        }
+        return settings;
+    }
+}
