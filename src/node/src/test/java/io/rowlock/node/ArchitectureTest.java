@@ -51,6 +51,7 @@ class ArchitectureTest {
         "io.rowlock.http.api..",
         "io.rowlock.cli..",
         "io.rowlock.node.command..",
+        "io.rowlock.node.drill",
         "io.rowlock.client.internal.properties",
         "io.rowlock.net.credentials",
         "io.rowlock.client.internal.security"

@@ -63,7 +63,9 @@ class GrowthTest {
         shell(
                 "printf 'one\\ntwo\\nthree\\n' | rowlock produce greetings && rowlock consume greetings --group readers --max-records 2");
         shell("rowlock sql \"SELECT rowlock.consume('billing', 'greetings', 0, 0)\"");
-        assertThat(shell("rowlock sql --dump early.dump 2>&1 || ls")).contains("Stop it").doesNotContain("early.dump");
+        assertThat(shell("rowlock sql --dump early.dump 2>&1 || ls"))
+                .contains("Stop it")
+                .doesNotContain("early.dump");
         first.stop();
         shell(steps.get(0));
 

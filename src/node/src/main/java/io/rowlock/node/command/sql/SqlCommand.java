@@ -73,7 +73,8 @@ public final class SqlCommand implements Callable<Integer> {
     @Option(
             names = "--dump",
             paramLabel = "FILE",
-            description = "Write the embedded PostgreSQL of a stopped node to this file, for pg_restore. Needs pg_dump.")
+            description =
+                    "Write the embedded PostgreSQL of a stopped node to this file, for pg_restore. Needs pg_dump.")
     @Nullable
     Path dump;
 
@@ -92,12 +93,14 @@ public final class SqlCommand implements Callable<Integer> {
             List<String> settings = new ArrayList<>();
             arguments.forEach(argument -> (isSetting(argument) ? settings : scripts).add(argument));
             if (scripts.size() + (file == null ? 0 : 1) + (printVariables ? 1 : 0) + (dump == null ? 0 : 1) > 1) {
-                throw CommandException.usage("Give only one of SQL, --file, --env and --dump, and put the SQL in quotes.");
+                throw CommandException.usage(
+                        "Give only one of SQL, --file, --env and --dump, and put the SQL in quotes.");
             }
             NodeConfigReader.Result config = NodeConfigReader.read(SettingArguments.apply(settings));
             if (dump != null) {
                 EmbeddedDump.write(config, dump);
-                terminal.note("Wrote " + dump + ". If the node starts on its embedded PostgreSQL again, take a new dump.");
+                terminal.note(
+                        "Wrote " + dump + ". If the node starts on its embedded PostgreSQL again, take a new dump.");
                 return 0;
             }
             ClusterDatabase database = ClusterDatabase.of(config);

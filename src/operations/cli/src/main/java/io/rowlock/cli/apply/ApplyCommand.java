@@ -75,7 +75,8 @@ public final class ApplyCommand extends ClientCommand implements Callable<Intege
 
     @Option(
             names = "--allow-data-loss",
-            description = "Allow shorter retention, another cleanup policy, more partitions and fewer replicas.")
+            description =
+                    "Allow changes that can lose or reorder records, such as shorter retention, more partitions, fewer replicas or less protection.")
     boolean allowsDataLoss;
 
     @Mixin

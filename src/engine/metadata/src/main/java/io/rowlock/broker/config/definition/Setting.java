@@ -36,7 +36,13 @@ public record Setting(
      *
      * @param unit this setting's unit, in units of the topic setting; 1 for non-numeric values
      */
-    public record BrokerName(String name, long unit) {}
+    public record BrokerName(String name, long unit) {
+
+        /** Kafka ends the name of a setting with its unit, if that is not milliseconds. */
+        private String unitName() {
+            return unit == 1 ? "milliseconds" : name.substring(name.lastIndexOf('.') + 1);
+        }
+    }
 
     /**
      * Validates a value, and returns it in canonical form.
@@ -104,7 +110,8 @@ public record Setting(
                         .collect(Collectors.toSet()),
                 limitation,
                 List.of(),
-                "The default of the topic setting " + name + ". " + documentation);
+                "The default of the topic setting " + name + ". "
+                        + documentation.replace("milliseconds", brokerName.unitName()));
     }
 
     /**

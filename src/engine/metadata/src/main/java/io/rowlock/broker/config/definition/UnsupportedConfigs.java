@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class UnsupportedConfigs {
 
     private static final String OWN_TIERS = "tiered storage is built in, and needs only rowlock.object-storage.url";
-    private static final String FIXED_QUOTA_WINDOWS = "set quotas with kafka-configs; their windows are fixed";
+    private static final String FIXED_QUOTA_WINDOWS = "set quotas with rowlock quota; their windows are fixed";
     private static final String NO_CONTROLLER =
             "there is no controller quorum and no ZooKeeper; metadata is stored in PostgreSQL";
     private static final String OWN_METRICS = "metrics are served on /q/metrics";

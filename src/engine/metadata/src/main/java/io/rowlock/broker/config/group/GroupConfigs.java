@@ -121,7 +121,11 @@ public final class GroupConfigs {
             .withMax(2, 0, MAX_VALUE);
 
     static final GroupSetting WARMUP_REPLICAS = GroupSetting.number(
-                    "streams.num.warmup.replicas", 2, 0, MAX_VALUE, "The maximum number of warm-up tasks in a group.")
+                    "streams.num.warmup.replicas",
+                    2,
+                    0,
+                    MAX_VALUE,
+                    "The maximum number of warm-up tasks in a group. It has no effect, because the assignor creates none.")
             .withMax(20, 0, MAX_VALUE)
             .asInternal();
 
@@ -151,7 +155,8 @@ public final class GroupConfigs {
     static final GroupSetting RACK_AWARE_TAGS = GroupSetting.inherited(
             Setting.named("streams.rack.aware.assignment.tags", LIST, "")
                     .validatedBy(GroupConfigs::tagsViolation)
-                    .documented("The client tags over whose values an assignor may spread standby replicas."),
+                    .documented(
+                            "The client tags for spreading standby replicas. They have no effect, because the assignor ignores them."),
             GroupConfigs::tagsViolation);
 
     /** There is one assignor, so the broker's list always contains it. */

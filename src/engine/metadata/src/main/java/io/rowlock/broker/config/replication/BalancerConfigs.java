@@ -37,8 +37,8 @@ public final class BalancerConfigs {
     static final Setting DISK_PERCENT = Setting.named("balancer.disk.percent", INT, "80")
             .validatedBy(between(20, 100))
             .documented(
-                    "The disk use above which the balancer moves replicas off a node, in percent. It fills a node to"
-                            + " 10 points less, or to 10 points more for the replicas of a dead or retiring node.");
+                    "The disk use above which the balancer moves replicas off a node, in percent. It fills other nodes"
+                            + " up to 10 percentage points below this limit, or 10 above it to empty a dead or retiring node.");
     static final Setting EXCLUDED_TOPICS = Setting.named("balancer.excluded.topics", LIST, "")
             .validatedBy(value -> value.matches("[A-Za-z0-9._,-]*") ? null : "topic names, separated by commas")
             .documented("The topics whose replicas the balancer moves only off dead and retiring nodes.");
