@@ -76,6 +76,7 @@ class GrowthTest {
             shell(steps.get(1));
             Map<String, String> settings = secure();
             settings.putAll(database.nodeSettings());
+            settings.put("rowlock.broker.default.replication.factor", "3");
             settings.put(
                     "rowlock.object-storage.url", home.resolve("bucket").toUri().toString());
             settings.put("rowlock.object-storage.backup-interval", "5s");
