@@ -39,7 +39,7 @@ final class OpenApiGenerator {
 
     private static final String STATUSES =
             "400 invalid input, 401 no login, 403 denied, 404 not found, 409 conflict, 413 too large, "
-                    + "503 temporarily unavailable.";
+                    + "422 unprocessable, 429 throttled, 503 temporarily unavailable.";
 
     private static final Pattern PATH_VARIABLE = Pattern.compile("\\{(\\w+)}");
 
