@@ -94,8 +94,8 @@ class GrowthTest {
             assertThat(shell("rowlock consume greetings --exit")).isEqualTo("one\ntwo\nthree\n");
             assertThat(shell("rowlock consume greetings --group readers --exit"))
                     .isEqualTo("three\n");
-            assertThat(shell("rowlock sql \"SELECT rowlock.consume('billing', 'greetings', 0, 0) AS again\" --json"))
-                    .contains("false");
+            assertThat(shell("rowlock sql \"SELECT next_offset FROM v_positions WHERE group_id = 'billing'\" --json"))
+                    .containsPattern("\"next_offset\" *: *1\\b");
             startSecured(first);
             BackupWait.awaitCurrent(database);
             assertThat(shell("rowlock restore --from " + home.resolve("bucket").toUri() + " --drill drill"))
