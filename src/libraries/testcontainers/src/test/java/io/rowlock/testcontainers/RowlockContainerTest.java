@@ -78,7 +78,9 @@ class RowlockContainerTest {
     @Test
     void aClientLogsInOverTls() throws Exception {
         TestCertificate authority = TestCertificate.authority("CN=authority");
-        try (RowlockContainer rowlock = new RowlockContainer(NodeImage.NAME)) {
+        // The tests' engine has no default network.
+        try (Network network = Network.newNetwork();
+                RowlockContainer rowlock = new RowlockContainer(NodeImage.NAME).withNetwork(network)) {
             TestCertificate node = authority.issue("CN=node", "EC", Duration.ofDays(1), rowlock.getHost());
             rowlock.withTls(node.certificatePem(), node.keyPem())
                     .withAdministrator("admin", "the-admin-password")
