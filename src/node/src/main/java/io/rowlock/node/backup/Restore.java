@@ -92,7 +92,7 @@ public final class Restore {
             RestorePlan copied = copy(plan, clusterId);
             Manifest manifest = writeManifest(copied, clusterId);
             ClusterRebuild.underLock(dataSource, connection -> finish(connection, claimed, copied, manifest));
-            out.println("The cluster is restored, with the new id " + clusterId + ". Start the nodes.");
+            out.println("The cluster is restored, with the new id " + clusterId + ".");
         } catch (IOException e) {
             throw unusable(e);
         }

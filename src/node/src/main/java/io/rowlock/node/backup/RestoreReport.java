@@ -53,8 +53,6 @@ record RestoreReport(RestorePlan plan, PrintWriter out) {
         printPlacement();
         printSettings();
         printWarnings(backup.metadata());
-        out.println(
-                "Attach each application's database before its consumers start, so that the nodes lower the SQL positions that are beyond these end offsets.");
         backup.losses().forEach(loss -> out.println("LOSS " + loss.message()));
     }
 

@@ -62,6 +62,10 @@ import picocli.CommandLine.Unmatched;
         })
 final class RestoreCommand implements Callable<Integer> {
 
+    private static final String NEXT_STEPS =
+            "Start the nodes. Attach each application's database before its consumers start,"
+                    + " so that the nodes lower the SQL positions that are beyond the restored end offsets.";
+
     @Spec
     CommandSpec spec = CommandSpec.create();
 
@@ -120,6 +124,10 @@ final class RestoreCommand implements Callable<Integer> {
 
     @Option(names = "--serve", description = "Let the drill's node serve clients on this machine until Ctrl-C.")
     boolean serve;
+
+    /** A drill runs this command for its own node, to which no operator must attach a database. */
+    @Option(names = "--within-drill", hidden = true)
+    boolean isWithinDrill;
 
     @Unmatched
     List<String> settingArguments = new ArrayList<>();
@@ -223,6 +231,9 @@ final class RestoreCommand implements Callable<Integer> {
                 restore.preview();
             } else {
                 restore(restore, settings);
+                if (!isWithinDrill) {
+                    spec.commandLine().getOut().println(NEXT_STEPS);
+                }
             }
         }
     }

@@ -60,7 +60,8 @@ public final class Drill {
         try (InterruptOnShutdown signals = new InterruptOnShutdown();
                 DrillDirectory directory = DrillDirectory.open(root)) {
             long began = System.nanoTime();
-            List<String> restore = new ArrayList<>(List.of("restore", "--from=" + source.url(), "--nodes=1"));
+            List<String> restore =
+                    new ArrayList<>(List.of("restore", "--from=" + source.url(), "--nodes=1", "--within-drill"));
             restore.addAll(choice);
             restore.addAll(directory.settings());
             int code = runToEnd(processes.of(restore, accessTo(source)));

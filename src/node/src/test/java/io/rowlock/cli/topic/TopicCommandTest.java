@@ -191,7 +191,8 @@ class TopicCommandTest extends OnOneNode {
         command().input("{\"value\":\"a\",\"timestamp\":1000}").run("produce rehearsed --from-json");
         String before = run("topic describe rehearsed");
 
-        assertThat(command().run("topic delete rehearsed --dry-run").err()).contains("up to 1 record of rehearsed");
+        assertThat(command().run("topic delete rehearsed --dry-run").err())
+                .contains("up to 1 record of rehearsed", "nothing was changed");
         assertThat(command()
                         .run("topic alter rehearsed -c retention.ms=1d -p 2 --dry-run")
                         .err())

@@ -85,6 +85,8 @@ class TransactionCommandTest extends OnOneNode {
             assertThat(run("topic storage live")).containsPattern("\n0 +1 +leader +[1-9]\\d* +0 +-\n");
             assertThat(command().run("transaction abort live --dry-run").err())
                     .contains("Ongoing", "nothing was changed");
+            assertThat(fail(1, "transaction abort-hanging live --dry-run", id))
+                    .contains("it is not hanging", "its id, live");
             assertThat(fail(1, "transaction abort-hanging live --yes", id)).contains("it is not hanging");
             producer.commitTransaction();
         }

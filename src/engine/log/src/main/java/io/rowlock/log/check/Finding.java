@@ -54,7 +54,8 @@ public record Finding(
                 "repeat this command with --repair, and the next start rebuilds the file";
             case TRUNCATE, SKIP_FIRST_SEGMENTS ->
                 "start the node, which copies the records from another replica or the bucket."
-                        + " If the replica stays offline, see " + CorruptLogException.GUIDE;
+                        + " If the replica stays offline, restore the files or use --repair --truncate. See "
+                        + CorruptLogException.GUIDE;
         };
         return new Finding(Severity.DAMAGE, file, position, offset, problem, advice, remedy);
     }

@@ -29,6 +29,9 @@ final class RepairPlan {
     private static final String LEAVES_ISR =
             " The replica leaves the ISR, and fetches the records again if another ISR member has them.";
 
+    private static final String LOSES_LESS =
+            " If the node can still bring the replica online, rowlock cluster drop-damaged loses only the damaged records instead.";
+
     private final StoppedDirectory directory;
     private final Disk disk;
     private final List<Step> steps = new ArrayList<>();
@@ -174,7 +177,7 @@ final class RepairPlan {
                 ? "Empty " + log.partition() + ". It loses all its records, in "
                 : "Truncate " + log.partition() + " at offset " + offset + ". It loses "
                         + (end > offset ? "the offsets " + offset + " to " + (end - 1) : "all later records") + ", in ";
-        steps.add(new Step(lost + bytes + " bytes." + LEAVES_ISR, () -> {
+        steps.add(new Step(lost + bytes + " bytes." + LEAVES_ISR + LOSES_LESS, () -> {
             directory.beforeShortening(log.partition());
             directory.resetRecoveryPoint(log.partition());
             cut(log, base, position);

@@ -71,7 +71,8 @@ final class EmbeddedDump {
         try {
             int status = command.start().waitFor();
             if (status != 0) {
-                throw CommandException.failed("pg_dump failed with exit code " + status + ", so no dump was written.");
+                throw CommandException.failed("pg_dump failed with exit code " + status + ", so no dump was written."
+                        + " It must not be older than the embedded PostgreSQL.");
             }
         } catch (IOException e) {
             throw new CommandException(

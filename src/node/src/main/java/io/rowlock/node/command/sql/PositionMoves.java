@@ -63,6 +63,9 @@ final class PositionMoves {
         Result result = new Result(new ArrayList<>(), new ArrayList<>());
         application.setAutoCommit(false);
         requireApplicationDatabase();
+        for (String topic : topics) {
+            warnIfUnused(topic, result);
+        }
         Set<String> replaced = new HashSet<>();
         try (Statement statement = cluster.createStatement()) {
             try (ResultSet copy = statement.executeQuery(PROMOTED + " UNION ALL " + RESTORED)) {
@@ -98,6 +101,18 @@ final class PositionMoves {
             if (row.getBoolean(2)) {
                 throw CommandException.failed(
                         "The database lacks Rowlock's current functions: run rowlock install-sql first.");
+            }
+        }
+    }
+
+    private void warnIfUnused(String topic, Result result) throws SQLException {
+        try (PreparedStatement query = prepare("SELECT FROM rowlock.v_positions WHERE topic = ? LIMIT 1", topic);
+                ResultSet position = query.executeQuery()) {
+            if (!position.next()) {
+                result.warnings()
+                        .add("The database has no position in " + topic
+                                + ". Check the name. Positions do not follow a topic that"
+                                + " was restored under another name: set them with rowlock.reset_position.");
             }
         }
     }

@@ -136,7 +136,9 @@ public class GroupCommand extends ClientCommand {
                             .with("oldOffset", change.oldOffset())
                             .with("newOffset", change.newOffset()))
                     .toList();
-            if (!options.dryRun) {
+            if (options.dryRun) {
+                terminal.note(Preview.NOTHING_CHANGED);
+            } else {
                 reset.requireNoMembers();
                 confirmation.require(
                         terminal,

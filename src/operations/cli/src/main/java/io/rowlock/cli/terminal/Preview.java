@@ -9,6 +9,8 @@ import picocli.CommandLine.Option;
 @RegisterForReflection
 public final class Preview {
 
+    public static final String NOTHING_CHANGED = "This was a dry run, and nothing was changed.";
+
     @Option(names = "--dry-run", description = "Say what would change, and change nothing.")
     boolean dryRun;
 
@@ -23,8 +25,7 @@ public final class Preview {
     public boolean proceeds(Terminal terminal, List<Row> changes, String question) {
         if (dryRun) {
             Confirmation.show(terminal, changes);
-            terminal.note(
-                    "This was a dry run, and nothing was changed. Without --dry-run, the command asks: " + question);
+            terminal.note(NOTHING_CHANGED + " Without --dry-run, the command asks: " + question);
         } else {
             confirmation.require(terminal, changes, question);
         }

@@ -13,6 +13,7 @@ import io.rowlock.cli.records.KeyDeletion;
 import io.rowlock.cli.session.ClientCommand;
 import io.rowlock.cli.settings.SettingOptions;
 import io.rowlock.cli.terminal.Confirmation;
+import io.rowlock.cli.terminal.Preview;
 import io.rowlock.cli.terminal.Row;
 import io.rowlock.cli.terminal.Terminal;
 import io.rowlock.client.TopicPartition;
@@ -212,7 +213,9 @@ public final class TopicCommand extends ClientCommand {
             if (!changes.isEmpty()) {
                 ConsumerRows.warnOfTrim(session, topic, changes, terminal);
             }
-            if (!trim.dryRun && !changes.isEmpty()) {
+            if (trim.dryRun) {
+                terminal.note(Preview.NOTHING_CHANGED);
+            } else if (!changes.isEmpty()) {
                 confirmation.require(
                         terminal, rows, "Delete the records of " + topic + " before the new start offsets?");
                 RecordDeletion.deleteBefore(
@@ -234,6 +237,7 @@ public final class TopicCommand extends ClientCommand {
             Map<String, List<Topics.Partition>> found = Topics.named(session, topics);
             found.forEach((name, partitions) -> ConsumerRows.warnOfDeletion(session, name, partitions, terminal));
             if (dryRun) {
+                terminal.note(Preview.NOTHING_CHANGED);
                 return;
             }
             Set<String> names = found.keySet();

@@ -120,6 +120,17 @@ public final class TransactionCommand extends ClientCommand {
             List<Producers.Producer> open = Producers.of(session, Topics.of(session, topic)).stream()
                     .filter(each -> each.state().producerId() == producerId && each.hasOpenTransaction())
                     .toList();
+            for (Transaction live :
+                    Transactions.gather(session, false, id -> true).transactions()) {
+                if (live.producerId() == producerId
+                        && open.stream()
+                                .anyMatch(each -> live.partitions()
+                                        .contains(each.partition().id()))) {
+                    throw CommandException.failed(
+                            "The transaction has a coordinator, so it is not hanging. To end it, run"
+                                    + " rowlock transaction abort with its id, " + live.id() + ".");
+                }
+            }
             List<Row> rows = open.stream().map(PartitionDetails::row).toList();
             if (open.isEmpty()
                     || preview.proceeds(terminal, rows, "Discard this transaction's records in " + topic + "?")) {
