@@ -1352,7 +1352,7 @@ components:
     bearer: {type: http, scheme: bearer}
   responses:
     Problem:
-      description: 400 invalid input, 401 no login, 403 denied, 404 not found, 409 conflict, 413 too large, 503 temporarily unavailable.
+      description: 400 invalid input, 401 no login, 403 denied, 404 not found, 409 conflict, 413 too large, 422 unprocessable, 429 throttled, 503 temporarily unavailable.
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
