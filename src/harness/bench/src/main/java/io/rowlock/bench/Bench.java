@@ -1,5 +1,6 @@
 package io.rowlock.bench;
 
+import io.rowlock.bench.release.ReleaseBenchmark;
 import io.rowlock.bench.bucket.BucketBenchmark;
 import io.rowlock.bench.bucket.TopicRestoreBenchmark;
 import io.rowlock.bench.cli.UsageException;
@@ -66,6 +67,7 @@ public final class Bench {
                 case "partitions" -> PartitionScaleBenchmark.run(rest);
                 case "pieces" -> Main.main(rest);
                 case "queues" -> QueueBenchmark.run(rest);
+                case "release" -> ReleaseBenchmark.run(rest);
                 case "schedule" -> ScheduleBenchmark.run(rest);
                 case "security" -> SecurityBenchmark.run(rest);
                 case "sick-disk" -> SickDiskBenchmark.run(rest);
@@ -95,6 +97,7 @@ public final class Bench {
         return String.join(
                 "\n",
                 ComparisonOptions.USAGE,
+                ReleaseBenchmark.USAGE,
                 Tuning.USAGE,
                 OffsetTableBenchmark.USAGE,
                 IdleGroupsBenchmark.USAGE,

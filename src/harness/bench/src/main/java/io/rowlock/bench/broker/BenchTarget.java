@@ -193,6 +193,13 @@ public record BenchTarget(
         return started(RowlockProcess.in(freshHome(caseName + "-rowlock"), LaunchMode.SAME_HEAP.heap(), settings));
     }
 
+    public static BenchTarget rowlock(String caseName, Build build, Map<String, String> settings) {
+        RowlockProcess node =
+                RowlockProcess.in(freshHome(caseName + "-" + build.id()), LaunchMode.SAME_HEAP.heap(), settings);
+        node.useJar(build.node());
+        return started(node);
+    }
+
     /** Starts the brokers, with slow syncs if the case has them. A cluster's PostgreSQL, which no record waits for, keeps its speed. */
     private static BenchTarget withDisk(
             BenchCase each, List<? extends ServerProcess> servers, Supplier<BenchTarget> start) {

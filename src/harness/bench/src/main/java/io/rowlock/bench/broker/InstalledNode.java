@@ -1,5 +1,8 @@
 package io.rowlock.bench.broker;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.stream.Stream;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ImageFiles;
 import io.rowlock.systemtest.process.ImageJava;
@@ -13,17 +16,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Runs a node from the jar, a native executable or the image's files, with a PostgreSQL that is already running. */
+/** Runs a node from the jar, the archive, a native executable or the image's files, with a PostgreSQL that is already running. */
 public final class InstalledNode extends ServerProcess {
     private final Supplier<List<String>> program;
+    private final String settingPrefix;
     private final List<String> entryPoint;
     private final PostgresAccess postgres;
     private final List<Integer> ports = FreePorts.take(3);
 
     /** The node's settings go between {@code program} and {@code entryPoint}. */
-    private InstalledNode(Path home, Supplier<List<String>> program, List<String> entryPoint, PostgresAccess postgres) {
+    private InstalledNode(
+            Path home, Supplier<List<String>> program, String settingPrefix, List<String> entryPoint, PostgresAccess postgres) {
         super(home);
         this.program = program;
+        this.settingPrefix = settingPrefix;
         this.entryPoint = entryPoint;
         this.postgres = postgres;
     }
@@ -32,13 +38,32 @@ public final class InstalledNode extends ServerProcess {
     public static InstalledNode jar(Path home, PostgresAccess postgres) {
         return new InstalledNode(
                 home,
-                () -> List.of(java()),
+                () -> List.of(java()), "-D",
                 List.of("-jar", ProjectLayout.nodeJar().toString()),
                 postgres);
     }
 
+    /** Installs a build as its archive does, and runs it with the launcher on the current Java. */
+    public static InstalledNode archive(Path home, Build build, PostgresAccess postgres) {
+        Path launcher = home.resolve("archive/bin/rowlock");
+        List<String> program = List.of(
+                "env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "XDG_CACHE_HOME=" + home.resolve("cache"),
+                "sh",
+                launcher.toString());
+        try {
+            Files.createDirectories(launcher.resolveSibling(""));
+            Files.writeString(launcher, build.launcher().get());
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot write " + launcher, e);
+        }
+        copyTree(build.node().resolveSibling(""), home.resolve("archive/lib"));
+        return new InstalledNode(home, () -> program, "--", List.of(), postgres);
+    }
+
     public static InstalledNode nativeExecutable(Path home, Path executable, PostgresAccess postgres) {
-        return new InstalledNode(home, () -> List.of(executable.toAbsolutePath().toString()), List.of(), postgres);
+        return new InstalledNode(home, () -> List.of(executable.toAbsolutePath().toString()), "-D", List.of(), postgres);
     }
 
     /**
@@ -48,7 +73,7 @@ public final class InstalledNode extends ServerProcess {
     public static InstalledNode image(Path home, List<String> jvmOptions, PostgresAccess postgres) {
         Path java = imageJava();
         InstalledNode node = new InstalledNode(
-                home, () -> imageProgram(home, java, jvmOptions), List.of(ImageFiles.MAIN_CLASS), postgres);
+                home, () -> imageProgram(home, java, jvmOptions), "-D", List.of(ImageFiles.MAIN_CLASS), postgres);
         ImageFiles.install(home);
         return node;
     }
@@ -72,15 +97,16 @@ public final class InstalledNode extends ServerProcess {
     @Override
     protected List<String> command() {
         List<String> command = new ArrayList<>(program.get());
-        command.addAll(List.of(
-                "-Drowlock.data-dir=" + dataDirectory(),
-                "-Drowlock.listeners.client.port=" + ports.get(0),
-                "-Drowlock.listeners.peer.port=" + ports.get(1),
-                "-Dquarkus.http.host=127.0.0.1",
-                "-Dquarkus.http.port=" + ports.get(2),
-                "-Dquarkus.datasource.jdbc.url=" + postgres.url(),
-                "-Dquarkus.datasource.username=" + postgres.user(),
-                "-Dquarkus.datasource.password=" + postgres.password()));
+        Stream.of(
+                "rowlock.data-dir=" + dataDirectory(),
+                "rowlock.listeners.client.port=" + ports.get(0),
+                "rowlock.listeners.peer.port=" + ports.get(1),
+                "quarkus.http.host=127.0.0.1",
+                "quarkus.http.port=" + ports.get(2),
+                "quarkus.datasource.jdbc.url=" + postgres.url(),
+                "quarkus.datasource.username=" + postgres.user(),
+                "quarkus.datasource.password=" + postgres.password())
+.forEach(setting -> command.add(settingPrefix + setting));
         command.addAll(entryPoint);
         return command;
     }

@@ -1,5 +1,7 @@
 package io.rowlock.bench.bucket;
 
+import org.HdrHistogram.Histogram;
+import java.util.stream.Stream;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
@@ -27,6 +29,7 @@ public final class BucketBenchmark {
             """;
 
     private static final int BACKUPS_PER_DAY = 24 * 60 / 5;
+    private static final int RATE = 10_000;
     private static final int IDLE_BACKUPS = 3;
     private static final long SEGMENT_BYTES_MIN = 1 << 20;
 
@@ -58,20 +61,29 @@ public final class BucketBenchmark {
     }
 
     private void measureOneNode(int partitions) {
-        int perRun = Math.max(1, records / 4);
-        WriteCost without;
+        int perRun = Math.min(records, 6 * RATE);
+        double without;
         try (BenchTarget target = start("without", Map.of())) {
-            without = WriteCost.measure(target, perRun, () -> {});
+            without = p99Millis(target, perRun);
         }
         ServerProcess.deleteTree(home.resolve("without"));
         try (BenchTarget target = start("with", settings)) {
             BackupMetrics metrics = new BackupMetrics(List.of((RowlockProcess) target.server()));
-            WriteCost with = WriteCost.measure(target, perRun, metrics::awaitBackup);
-            compare("CPU, s per GB written", with.cpuSecondsPerGb(), without.cpuSecondsPerGb());
-            table.row("end-to-end p99, ms", Spread.number(with.p99Ms()), Spread.number(without.p99Ms()), "");
+            table.row("end-to-end p99, ms", Spread.number(p99Millis(target, perRun)), Spread.number(without), "");
             countRequests(target, metrics, partitions);
         }
         ServerProcess.deleteTree(home.resolve("with"));
+    }
+
+    /** The median of three runs, after a warm-up. */
+    private static double p99Millis(BenchTarget target, int records) {
+        target.createTopic("writes", 12);
+        List<Histogram> runs = Stream.generate(
+                        () -> OpenLoop.latencies(target.bootstrap(), "writes", RATE, records / 6, records, 1))
+                .limit(4)
+                .toList();
+        return Spread.of(runs.subList(1, 4), run -> run.getValueAtPercentile(99) / 1e6)
+                .median();
     }
 
     private BenchTarget start(String name, Map<String, String> own) {

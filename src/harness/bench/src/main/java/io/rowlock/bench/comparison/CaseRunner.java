@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Runs cases on one broker. A run starts when the broker is idle. Its topic is deleted afterwards, so that the page
  * cache does not grow, and no write-back disturbs the next run. Not thread-safe.
  */
-final class CaseRunner implements AutoCloseable {
+public final class CaseRunner implements AutoCloseable {
     /** The JIT recompiles code for the second client and topic, and partly for the third. */
     private static final int RUNS_TO_WARM_UP = 3;
 
@@ -33,8 +33,12 @@ final class CaseRunner implements AutoCloseable {
     private double jitShare;
     private int runs;
 
-    CaseRunner(BenchTarget target) {
+    public CaseRunner(BenchTarget target) {
         this.target = target;
+    }
+
+    public BenchTarget target() {
+        return target;
     }
 
     /**
@@ -58,7 +62,7 @@ final class CaseRunner implements AutoCloseable {
     }
 
     /** Returns the measures of one run, or NaNs if the broker cannot run the case. */
-    double[] run(BenchCase each, double scale) {
+    public double[] run(BenchCase each, double scale) {
         return run(each, scale, "run", Supplier::get);
     }
 
@@ -115,7 +119,7 @@ final class CaseRunner implements AutoCloseable {
     }
 
     /** Deletes the current topic, if there is one. Call it at the end of a case. */
-    void deleteTopic() {
+    public void deleteTopic() {
         if (topic != null) {
             target.deleteTopicAndFiles(topic);
             topic = null;

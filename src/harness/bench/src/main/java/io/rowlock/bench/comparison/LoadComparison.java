@@ -49,6 +49,17 @@ public record LoadComparison(BenchTarget rowlock, BenchTarget kafka, boolean pro
         }
     }
 
+    /** The names of the results of {@link #measure}. */
+    public static List<String> measures(String unit) {
+        return List.of(unit + "s per second", "CPU per " + unit + ", µs", "of that, PostgreSQL");
+    }
+
+    /** Does one run. */
+    public static double[] measure(BenchTarget target, Load load) {
+        Run run = runOnce(target, load);
+        return new double[] {run.perSecond(), run.brokerCpu() + run.postgresCpu(), run.postgresCpu()};
+    }
+
     private static Run runOnce(BenchTarget target, Load load) {
         load.prepare();
         double broker = target.brokerCpuSeconds();

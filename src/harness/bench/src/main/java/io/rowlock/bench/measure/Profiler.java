@@ -29,21 +29,28 @@ public final class Profiler {
      * @throws IllegalStateException if a broker does not take the profiler
      */
     public static List<String> stacks(BenchTarget target, String name, Runnable work) {
+        return stacksOfEach(target.servers().stream().map(ServerProcess::pid).toList(), name, work).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Like {@link #stacks}, with a separate result for each process id. */
+    public static List<List<String>> stacksOfEach(List<Long> jvms, String name, Runnable work) {
         try {
             unpack();
-            for (ServerProcess server : target.servers()) {
-                sendCommand(server, "start,event=cpu,interval=1ms");
+            for (long pid : jvms) {
+                sendCommand(pid, "start,event=cpu,interval=1ms");
             }
             work.run();
-            List<String> stacks = new ArrayList<>();
-            for (int i = 0; i < target.servers().size(); i++) {
-                Path file = HOME.resolve(name + "-" + i + ".collapsed");
-                sendCommand(target.servers().get(i), "stop,collapsed,file=" + file);
-                stacks.addAll(Files.readAllLines(file));
+            List<List<String>> stacks = new ArrayList<>();
+            for (long pid : jvms) {
+                Path file = HOME.resolve(name + "-" + stacks.size() + ".collapsed");
+                sendCommand(pid, "stop,collapsed,file=" + file);
+                stacks.add(Files.readAllLines(file));
             }
             return stacks;
         } catch (IOException | AttachNotSupportedException | AgentLoadException | AgentInitializationException e) {
-            throw new IllegalStateException("cannot profile " + target.name(), e);
+            throw new IllegalStateException("cannot profile " + name, e);
         }
     }
 
@@ -58,9 +65,9 @@ public final class Profiler {
         }
     }
 
-    private static void sendCommand(ServerProcess server, String command)
+    private static void sendCommand(long pid, String command)
             throws IOException, AttachNotSupportedException, AgentLoadException, AgentInitializationException {
-        VirtualMachine jvm = VirtualMachine.attach(Long.toString(server.pid()));
+        VirtualMachine jvm = VirtualMachine.attach(Long.toString(pid));
         try {
             jvm.loadAgentPath(LIBRARY.toString(), command);
         } finally {

@@ -28,7 +28,7 @@ final class Load implements AutoCloseable {
      * @param recordsPerSecond from the start to the last record's arrival
      * @param p99Millis from the return of a record's commit to its arrival
      */
-    record Result(int records, double recordsPerSecond, double p99Millis) {}
+    record Result(int records, double recordsPerSecond, double p99Millis, double p50Millis) {}
 
     final Pipeline pipeline;
 
@@ -42,7 +42,7 @@ final class Load implements AutoCloseable {
         for (int i = 0; i < WRITERS; i++) {
             connections.add(pipeline.database().connect());
         }
-        consumer = pipeline.consumer();
+        consumer = pipeline.consumer(Pipeline.TOPIC);
     }
 
     /** Commits transactions of 100 records as fast as possible. */
@@ -89,7 +89,7 @@ final class Load implements AutoCloseable {
                 .mapToLong(i -> arrived[i] - committed[i / size])
                 .sorted()
                 .toArray();
-        return new Result(records, records / seconds, latencies[(int) (records * 0.99)] / 1e6);
+        return new Result(records, records / seconds, latencies[(int) (records * 0.99)] / 1e6, latencies[records / 2] / 1e6);
     }
 
     /** Returns each record's time of arrival. */

@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 /** Compares the outbox relay with Debezium on one PostgreSQL, and measures the outbox table under a long load. */
 public final class OutboxBenchmark {
     public static final String USAGE = """
-            outbox [--runs 5] [--warm-ups 3] [--records 200000] [--rate 1000] [--seconds 6] [--partitions 6]
+            outbox [--runs 5] [--warm-ups 3] [--records 200000] [--partitions 6]
                               compares the outbox relay with Debezium, Kafka Connect and Kafka
             outbox soak [--seconds 3600] [--rate 1000] [--every 60] [--partitions 6]
                               prints the size of the outbox table under load
@@ -26,8 +26,6 @@ public final class OutboxBenchmark {
             "--runs", 5.0,
             "--warm-ups", 3.0,
             "--records", 200_000.0,
-            "--rate", 1_000.0,
-            "--seconds", 6.0,
             "--partitions", 6.0);
 
     private static final Map<String, Double> SOAK =
@@ -96,11 +94,6 @@ public final class OutboxBenchmark {
             System.out.println("| load | measure | Rowlock | Debezium | ratio |");
             System.out.println("| --- | --- | --- | --- | --- |");
             compare("burst", load -> load.burst(options.integer("--records")), rowlock, debezium);
-            compare(
-                    "steady",
-                    load -> load.steady(options.integer("--rate"), options.integer("--seconds")),
-                    rowlock,
-                    debezium);
         }
     }
 
@@ -127,7 +120,7 @@ public final class OutboxBenchmark {
     private Sample measure(Workload workload, Load load, Pipeline idle)
             throws ExecutionException, InterruptedException, SQLException {
         Pipeline pipeline = load.pipeline;
-        List<Long> excluded = idle.backends();
+        List<Long> excluded = idle.lastingBackends();
         double jvms = pipeline.jvmCpuSeconds();
         double postgres = postgresCpuSeconds(excluded);
         Load.Result result = workload.run(load);

@@ -46,12 +46,12 @@ record Pipeline(
     }
 
     /** A stock consumer of all partitions. */
-    Consumer<byte[], byte[]> consumer() {
+    Consumer<byte[], byte[]> consumer(String topic) {
         Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(
                 Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest"),
                 new ByteArrayDeserializer(),
                 new ByteArrayDeserializer());
-        consumer.assign(consumer.partitionsFor(TOPIC).stream()
+        consumer.assign(consumer.partitionsFor(topic).stream()
                 .map(each -> new TopicPartition(each.topic(), each.partition()))
                 .toList());
         return consumer;
@@ -61,12 +61,13 @@ record Pipeline(
         return jvms.stream().mapToDouble(CpuTime::ofProcess).sum();
     }
 
-    /** The process ids of its current backends and WAL senders. */
-    List<Long> backends() throws SQLException {
+    /** The process ids of its backends and WAL senders, except the relay's, which it replaces every few seconds. */
+    List<Long> lastingBackends() throws SQLException {
         return numbers(
                 database,
                 "SELECT pid FROM pg_stat_activity WHERE backend_type IN ('client backend', 'walsender')"
-                        + " AND pid <> pg_backend_pid() AND datname IN ('" + String.join("', '", databases) + "')");
+                        + " AND pid <> pg_backend_pid() AND application_name NOT LIKE 'rowlock-outbox%'"
+                        + " AND datname IN ('" + String.join("', '", databases) + "')");
     }
 
     /** Runs a statement, and returns the numbers of its result, row by row. */

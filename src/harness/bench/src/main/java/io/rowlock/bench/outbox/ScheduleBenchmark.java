@@ -96,7 +96,7 @@ public final class ScheduleBenchmark {
         // The lead allows 100 microseconds for each call.
         long first = System.currentTimeMillis() + 2_000 + count / 10;
         long last = first;
-        try (Consumer<byte[], byte[]> consumer = pipeline.consumer()) {
+        try (Consumer<byte[], byte[]> consumer = pipeline.consumer(Pipeline.TOPIC)) {
             Pipeline.execute(
                     pipeline.database(),
                     SCHEDULE.formatted(Pipeline.TOPIC, Pipeline.key("i"), Pipeline.value("due"), count, first, rate));

@@ -1,5 +1,7 @@
 package io.rowlock.bench.outbox;
 
+import io.rowlock.bench.broker.Build;
+import java.util.stream.Stream;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.measure.CpuTime;
@@ -77,18 +79,23 @@ final class Testbed implements AutoCloseable {
 
     /** Starts a node with default settings, which relays from an attached database. */
     Pipeline rowlock() {
-        PostgresAccess shop = postgres.createDatabase("shop");
+        return rowlock(Build.packaged());
+    }
+
+    Pipeline rowlock(Build build) {
+        List<String> databases = List.of("shop_" + build.id(), "cluster_" + build.id());
+        PostgresAccess shop = postgres.createDatabase(databases.get(0));
         RowlockProcess node = RowlockProcess.in(
-                home.resolve("rowlock"),
+                home.resolve(build.id()),
                 LaunchMode.SAME_HEAP.heap(),
-                postgres.createDatabase("cluster").nodeSettings());
+                postgres.createDatabase(databases.get(1)).nodeSettings());
+        node.useJar(build.node());
         closers.push(node::close);
         node.run("install-sql", shop.url(), "--username", shop.user()).expectSuccess();
         node.set("rowlock.outbox.sources.shop.url", shop.url());
         node.set("rowlock.outbox.sources.shop.username", shop.user());
         node.start();
-        new BenchTarget("Rowlock", List.of(node), Optional::empty, Map.of(), () -> {})
-                .createTopic(Pipeline.TOPIC, partitions);
+        createTopics(new BenchTarget("Rowlock", List.of(node), Optional::empty, Map.of(), () -> {}));
         return new Pipeline(
                 "Rowlock",
                 shop,
@@ -97,8 +104,13 @@ final class Testbed implements AutoCloseable {
                 "SELECT cardinality(rowlock.produce_many('%s', array_agg(%s), array_agg(%s))) FROM generate_series(?, ?) AS i"
                         .formatted(Pipeline.TOPIC, Pipeline.key("i"), Pipeline.value("i")),
                 node.bootstrap(),
-                List.of("shop", "cluster"),
+                databases,
                 List.of(node.pid()));
+    }
+
+    private void createTopics(BenchTarget broker) {
+        Stream.of(Pipeline.TOPIC, Service.PAYMENTS, Service.RECEIPTS)
+                .forEach(topic -> broker.createTopic(topic, partitions));
     }
 
     private static String produce(String number) {
@@ -111,7 +123,7 @@ final class Testbed implements AutoCloseable {
         Pipeline.execute(database, DEBEZIUM_SCHEMA);
         BenchTarget kafka = BenchTarget.kafka("outbox");
         closers.push(kafka::close);
-        kafka.createTopic(Pipeline.TOPIC, partitions);
+        createTopics(kafka);
         Path worker = Files.writeString(
                 home.resolve("worker.properties"),
                 WORKER.formatted(kafka.bootstrap(), FreePorts.take(), DebeziumPlugin.path(), home.resolve("offsets")));

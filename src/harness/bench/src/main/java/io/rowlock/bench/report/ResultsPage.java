@@ -25,6 +25,9 @@ public final class ResultsPage {
     /** The runs. */
     public static final Path RUNS = PLOTS.resolve("runs.tsv");
 
+    /** The title of the service's rows, of which the README has one. */
+    public static final String SERVICE = "an exactly-once Quarkus service";
+
     private ResultsPage() {}
 
     /** Regenerates the tables and the plot of the stored runs. */

@@ -16,87 +16,55 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Measures the tail's latency in turns: alone, during a scrub, and while a consumer replays records from the disk. */
+/** Measures the tail's latency in turns: alone, and during a scrub. */
 public final class BackgroundBenchmark {
 
     public static final String USAGE = """
-            background    measures the tail's latency during a scrub, and during a replay from the disk
+            background    measures the tail's latency during a scrub
             """;
 
-    private static final int OLD_RECORDS = 1_000_000;
-    private static final int RATE = 5_000;
     private static final int RUNS = 5;
-    private static final String OLD = "old";
-    private static final String TAIL = "tail";
 
-    private record Run(double alone, double scrub, double replay) {}
+    private record Run(double alone, double scrub) {}
 
     private final BenchTarget target;
+    private final Replay topics;
 
     private BackgroundBenchmark(BenchTarget target) {
         this.target = target;
+        this.topics = new Replay(target);
     }
 
     public static void run() {
         try (BenchTarget target =
                 BenchTarget.rowlock("background", Map.of("rowlock.broker.log.scrub.interval.ms", "0"))) {
-            target.createTopic(OLD, 1);
-            target.createTopic(TAIL, 12);
-            try (StockProducer producer = new StockProducer(target.bootstrap(), OLD)) {
-                producer.send(OLD_RECORDS, OpenLoop.RECORD_BYTES);
-            }
             List<Run> runs = Stream.generate(new BackgroundBenchmark(target)::measure)
                     .limit(1 + RUNS)
                     .toList()
                     .subList(1, 1 + RUNS);
-            MarkdownTable table = new MarkdownTable("measure", "alone", "during a scrub", "during a replay");
+            MarkdownTable table = new MarkdownTable("measure", "alone", "during a scrub");
             table.row(
                     "end-to-end p99 at 5,000 records/s, ms",
                     Spread.of(runs, Run::alone).toString(),
-                    Spread.of(runs, Run::scrub).toString(),
-                    Spread.of(runs, Run::replay).toString());
+                    Spread.of(runs, Run::scrub).toString());
             System.out.print(table);
         }
     }
 
     private Run measure() {
         target.syncFileSystem();
-        double alone = p99();
-        return new Run(alone, duringScrub(), duringReplay());
-    }
-
-    private double p99() {
-        return OpenLoop.latencies(target.bootstrap(), TAIL, RATE, RATE, 4 * RATE, 1)
-                        .getValueAtPercentile(99)
-                / 1e6;
+        double alone = topics.p99();
+        return new Run(alone, duringScrub());
     }
 
     private double duringScrub() {
-        dropCache();
+        topics.dropCache();
         setScrubRate(8 << 20);
         scrub();
-        double p99 = p99();
+        double p99 = topics.p99();
         setScrubRate(1 << 30);
         Wait.until("the scrub ends", () -> scrub("--status", "--json").matches("(?s).*\"replicasLeft\"\\s*:\\s*0.*"));
         return p99;
-    }
-
-    private double duringReplay() {
-        AtomicBoolean measured = new AtomicBoolean();
-        CompletableFuture<Void> replay = CompletableFuture.runAsync(() -> {
-            while (!measured.get()) {
-                dropCache();
-                ConsumeAll.seconds(target.bootstrap(), OLD, 1, OLD_RECORDS);
-            }
-        });
-        double p99 = p99();
-        measured.set(true);
-        replay.join();
-        return p99;
-    }
-
-    private void dropCache() {
-        PageCache.drop(target.server().partitionDirectory(OLD, 0));
     }
 
     private void setScrubRate(int bytesPerSecond) {

@@ -1,5 +1,8 @@
 package io.rowlock.bench.service;
 
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import org.apache.kafka.common.TopicPartition;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.client.Parallel;
 import io.rowlock.bench.client.StockProducer;
@@ -13,13 +16,28 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Groups of one stock consumer, which polls one record and calls {@code commitSync()}. That commits all its partitions. */
-final class CommittingGroups implements Load {
+public final class CommittingGroups implements Load {
 
     private static final int RECORDS = 100_000;
 
     private final List<Consumer<byte[], byte[]>> consumers = new ArrayList<>();
 
-    CommittingGroups(BenchTarget target, int groups) {
+    /** The consumers are members of their groups. */
+    public static Load subscribing(BenchTarget target, int groups) {
+        return new CommittingGroups(target, groups, (consumer, topic) -> consumer.subscribe(List.of(topic)));
+    }
+
+    /** The consumers choose their partitions themselves, as Flink's do. */
+    public static Load assigning(BenchTarget target, int groups) {
+        return new CommittingGroups(
+                target,
+                groups,
+                (consumer, topic) -> consumer.assign(IntStream.range(0, Orders.PARTITIONS)
+                        .mapToObj(partition -> new TopicPartition(topic, partition))
+                        .toList()));
+    }
+
+    private CommittingGroups(BenchTarget target, int groups, BiConsumer<Consumer<byte[], byte[]>, String> start) {
         Orders orders = new Orders(target);
         try (StockProducer producer = new StockProducer(target.bootstrap(), orders.topic)) {
             producer.send(RECORDS, 250);
@@ -38,7 +56,7 @@ final class CommittingGroups implements Load {
                     "max.poll.records",
                     1);
             consumers.add(new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
-            consumers.get(i).subscribe(List.of(orders.topic));
+            start.accept(consumers.get(i), orders.topic);
         }
     }
 

@@ -55,7 +55,7 @@ public final class DistanceBenchmark implements AutoCloseable {
             brokers.compare(
                     "8 groups commit after each record",
                     "commit",
-                    target -> new CommittingGroups(target, CLIENTS),
+                    target -> CommittingGroups.subscribing(target, CLIENTS),
                     15,
                     RUNS);
             brokers.compare(

@@ -18,12 +18,12 @@ import java.util.function.Function;
 public final class ServiceBenchmark {
 
     public static final String USAGE = """
-            services [commits] [waiting] [bulk] [--profile]
-                          compares a commit after each record, producers that wait for each record, and
-                          JSON records with lz4, zstd and TLS, with Kafka. The default is all three
+            services [waiting] [bulk] [--profile]
+                          compares producers that wait for each record, and JSON records with lz4, zstd and TLS,
+                          with Kafka. The default is both
             """;
 
-    private static final List<String> CASES = List.of("commits", "waiting", "bulk");
+    private static final List<String> CASES = List.of("waiting", "bulk");
     private static final int RUNS = 5;
     private static final int BULK_RECORDS = 100_000;
 
@@ -52,10 +52,6 @@ public final class ServiceBenchmark {
     private static void measure(
             LoadComparison brokers, List<String> cases, Function<BenchTarget, Map<String, Object>> tls) {
         System.out.println(LoadComparison.HEAD);
-        if (cases.contains("commits")) {
-            brokers.compare(
-                    "8 groups commit after each record", "commit", target -> new CommittingGroups(target, 8), 12, RUNS);
-        }
         if (cases.contains("waiting")) {
             brokers.compare(
                     "32 producers wait for each record",

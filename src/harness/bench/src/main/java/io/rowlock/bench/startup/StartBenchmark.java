@@ -36,7 +36,7 @@ public final class StartBenchmark {
     private static final Path HOME = ProjectLayout.root().resolve("src/harness/bench/target/processes/start");
     private static final Path NODE = HOME.resolve("node");
 
-    private record StartMeasurement(double startSeconds, double residentMebibytes, double commandMillis) {}
+    record StartMeasurement(double startSeconds, double residentMebibytes, double commandMillis) {}
 
     private StartBenchmark() {}
 
@@ -91,7 +91,7 @@ public final class StartBenchmark {
         }
     }
 
-    private static StartMeasurement measureOnce(InstalledNode node) {
+    static StartMeasurement measureOnce(InstalledNode node) {
         long launched = System.nanoTime();
         node.launch();
         awaitMetadata(node);

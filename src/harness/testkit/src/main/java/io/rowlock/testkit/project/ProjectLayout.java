@@ -52,6 +52,11 @@ public final class ProjectLayout {
         return built(root().resolve("src/harness/ledger-app/target/quarkus-app/quarkus-run.jar"));
     }
 
+    /** The service of the benchmarks. Only a build with {@code -Dquickly} packages it. */
+    public static Path serviceAppJar() {
+        return built(root().resolve("src/harness/service-app/target/quarkus-app/quarkus-run.jar"));
+    }
+
     /** The class path of the ledger test's service on Spring Boot. */
     public static String springLedgerClassPath() {
         return classPathOf("spring-ledger-app");
