@@ -88,6 +88,11 @@ public interface Disk {
     /** Identifies the current page cache, as one line of text. If the id changes, unsynced writes may be lost. */
     String pageCacheId();
 
+    /** The bytes that this process has read from disks, and not from the page cache. Returns -1 where the system does not tell. */
+    default long bytesReadFromDisks() {
+        return -1;
+    }
+
     /**
      * Takes an exclusive lock that the operating system releases when this process ends, however it ends; creates the file
      * if there is none. Returns null if another process, or another caller in this one, holds it.

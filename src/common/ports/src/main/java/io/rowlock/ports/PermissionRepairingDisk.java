@@ -181,4 +181,9 @@ public final class PermissionRepairingDisk implements Disk {
     public String pageCacheId() {
         return disk.pageCacheId();
     }
+
+    @Override
+    public long bytesReadFromDisks() {
+        return disk.bytesReadFromDisks();
+    }
 }

@@ -17,6 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The machine's file system, through {@link FileChannel}. */
@@ -26,6 +28,9 @@ public final class RealDisk implements Disk {
 
     /** Linux generates a new id at each boot. */
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+
+    private static final Path PROCESS_IO = Path.of("/proc/self/io");
+    private static final Pattern READ_BYTES = Pattern.compile("(?m)^read_bytes: (\\d+)$");
 
     private final String pageCacheId = bootId();
     private final DiskErrors errors = new DiskErrors(SystemErrors.load());
@@ -42,6 +47,17 @@ public final class RealDisk implements Disk {
     @Override
     public String pageCacheId() {
         return pageCacheId;
+    }
+
+    /** Only Linux has this file. It cannot be opened either while the process has too many open files. */
+    @Override
+    public long bytesReadFromDisks() {
+        try {
+            Matcher counter = READ_BYTES.matcher(Files.readString(PROCESS_IO));
+            return counter.find() ? Long.parseLong(counter.group(1)) : -1;
+        } catch (IOException unknown) {
+            return -1;
+        }
     }
 
     @Override

@@ -58,13 +58,15 @@ public final class LogReads {
                                 view,
                                 damage,
                                 new ReadAhead.Read(offset, upperBound, maxBytes, withAborted),
-                                atLeastOneBatch)
+                                atLeastOneBatch,
+                                clock)
                         .run();
     }
 
     /** Reads at least one batch, and verifies hot ones too. For a reader that makes a lasting copy. Blocks on the disk. */
     public ReadResult readVerified(LogView from, ReadAhead.Read read) throws IOException {
-        return Objects.requireNonNull(lookup.find(from, each -> new VerifiedRead(each, damage, read, true).run()));
+        return Objects.requireNonNull(
+                lookup.find(from, each -> new VerifiedRead(each, damage, read, true, null).run()));
     }
 
     /** See {@link ReadAhead#after}. The caller has not released {@code current} yet. */

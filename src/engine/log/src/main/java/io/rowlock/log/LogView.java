@@ -163,6 +163,14 @@ public final class LogView implements RetentionPolicy.Segments {
         activeSegment.verifyReadsBelow(offset);
     }
 
+    /** Like {@link #verifyReadsBelow}, also for the records that a fetch has just verified. Call it if they may be damaged. */
+    public void distrustBelow(long offset) {
+        verifyReadsBelow(offset);
+        for (int i = 0; i < segmentCount() && segmentBaseOffset(i) < offset; i++) {
+            segmentFile(i).verified().clear();
+        }
+    }
+
     /** The transaction index of segment {@code i}. May block on the disk. */
     public TransactionIndexEntries transactionIndex(int i) throws IOException {
         return AbortedTransactionSearch.entriesBelow(this, i, Long.MAX_VALUE);

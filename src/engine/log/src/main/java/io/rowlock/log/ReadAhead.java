@@ -82,10 +82,13 @@ public final class ReadAhead {
             }
         }
         long now = clock.monotonicNanos();
-        if (!new VerifiedBatches(view, segment, end, positions[count] - end)
-                .reaches(positions[count], offsets[count])) {
-            // The read that arrives at the damage reports it.
-            return null;
+        int until = positions[count];
+        if (!file.verified().areCached(end, until, now)) {
+            if (!new VerifiedBatches(view, segment, end, until - end).reaches(until, offsets[count])) {
+                // The read that arrives at the damage reports it.
+                return null;
+            }
+            file.verified().add(end, until, now);
         }
         return new ReadAhead(clock, file, now, Arrays.copyOf(positions, count + 1), Arrays.copyOf(offsets, count + 1));
     }

@@ -8,14 +8,26 @@ import io.rowlock.log.damage.VerifiedBatches;
 import io.rowlock.log.file.BatchScanner;
 import io.rowlock.log.file.FileRecords;
 import io.rowlock.log.file.SegmentFile;
+import io.rowlock.log.file.VerifiedRanges;
 import io.rowlock.log.segment.SegmentDeletedException;
 import io.rowlock.log.transaction.AbortedTransaction;
+import io.rowlock.ports.Clock;
+import io.rowlock.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One read that returns only intact batches, and never skips damaged ones. It ends before damage, and throws if it begins there. */
-record VerifiedRead(LogView view, LogDamage damage, ReadAhead.Read read, boolean atLeastOneBatch) {
+/**
+ * One read that returns only intact batches, and never skips damaged ones. It ends before damage, and throws if it begins there.
+ *
+ * @param clock null for a lasting copy, which does not rely on what another read has just verified
+ */
+record VerifiedRead(
+        LogView view,
+        LogDamage damage,
+        ReadAhead.Read read,
+        boolean atLeastOneBatch,
+        @Nullable Clock clock) {
     private static final System.Logger LOG = System.getLogger(VerifiedRead.class.getName());
 
     ReadResult run() throws IOException {
@@ -58,17 +70,47 @@ record VerifiedRead(LogView view, LogDamage damage, ReadAhead.Read read, boolean
         int end = slice.records().endPositionIn(view.segmentFile(segment));
         boolean intact = false;
         try {
-            VerifiedBatches batches = new VerifiedBatches(view, segment, end - bytes, bytes);
             intact = end >= 0
-                    && batches.next()
-                    && batches.header().baseOffset() == read.offset()
-                    && batches.reaches(end, upperBound());
+                    && (clock == null
+                            ? load(slice.records(), segment, end - bytes)
+                            : isIntact(segment, end - bytes, end, clock.monotonicNanos()));
             return intact;
         } finally {
             if (!intact) {
                 slice.records().release();
             }
         }
+    }
+
+    private boolean isIntact(int segment, int from, int until, long nowNanos) throws IOException {
+        VerifiedRanges verified = view.segmentFile(segment).verified();
+        if (verified.areCached(from, until, nowNanos)) {
+            try (LogReader.Lookup lookup = new LogReader.Lookup(view, segment)) {
+                boolean endsSegment = until == view.segmentSizeInBytes(segment);
+                long endOffset = endsSegment ? view.segmentEndOffset(segment) : lookup.offsetAt(until);
+                return lookup.offsetAt(from) == read.offset() && endOffset <= upperBound();
+            }
+        }
+        boolean intact = verify(new VerifiedBatches(view, segment, from, until - from), until);
+        if (intact) {
+            verified.add(from, until, nowNanos);
+        }
+        return intact;
+    }
+
+    /** Verifies the records of a copy, and keeps their bytes, so that they are read once. */
+    private boolean load(FileRecords records, int segment, int from) throws IOException {
+        byte[] bytes = new byte[Math.max(RecordBatch.HEADER_BYTES, records.sizeInBytes())];
+        VerifiedBatches batches = new VerifiedBatches(view, segment, from, bytes);
+        boolean intact = verify(batches, from + records.sizeInBytes());
+        if (intact && batches.isWindowAt(from)) {
+            records.setLoaded(bytes);
+        }
+        return intact;
+    }
+
+    private boolean verify(VerifiedBatches batches, int until) throws IOException {
+        return batches.next() && batches.header().baseOffset() == read.offset() && batches.reaches(until, upperBound());
     }
 
     private @Nullable FetchSlice walkRetained(int segment) throws IOException {

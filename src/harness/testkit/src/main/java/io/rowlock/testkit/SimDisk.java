@@ -46,6 +46,7 @@ public final class SimDisk implements Disk {
     private int incarnation;
 
     private long operations;
+    private long bytesReadFromDisks = -1;
     private int powerLosses;
 
     public SimDisk(long seed) {
@@ -285,6 +286,16 @@ public final class SimDisk implements Disk {
     public synchronized long totalBytes(Path path) throws IOException {
         operate();
         return capacityBytes;
+    }
+
+    /** By default it is unknown, so that every read counts as one that may come from the disk. */
+    public synchronized void setBytesReadFromDisks(long bytes) {
+        bytesReadFromDisks = bytes;
+    }
+
+    @Override
+    public synchronized long bytesReadFromDisks() {
+        return bytesReadFromDisks;
     }
 
     @Override

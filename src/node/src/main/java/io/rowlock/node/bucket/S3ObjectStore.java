@@ -11,6 +11,8 @@ import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -46,7 +48,6 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.PutObjectResponse;
 import software.amazon.awssdk.services.s3.model.S3Error;
 import software.amazon.awssdk.services.s3.model.S3Exception;
-import software.amazon.awssdk.utils.Md5Utils;
 
 /** A prefix in a bucket of an S3 server. The first request creates the SDK's client, so that opening can neither block nor fail. */
 final class S3ObjectStore implements ObjectStore {
@@ -261,7 +262,13 @@ final class S3ObjectStore implements ObjectStore {
 
     /** Object Lock requires a checksum, and this is the one that all servers know. It also makes them reject an upload that was damaged on its way. */
     private static String md5Of(List<byte[]> parts) throws IOException {
-        return Md5Utils.md5AsBase64(concatenate(parts));
+        try {
+            MessageDigest md5 = MessageDigest.getInstance("MD5");
+            parts.forEach(md5::update);
+            return Base64.getEncoder().encodeToString(md5.digest());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IOException("This Java has no MD5, which the bucket's server needs", e);
+        }
     }
 
     private static InputStream concatenate(List<byte[]> parts) {

@@ -58,12 +58,17 @@ public final class VerifiedBatches {
 
     /** @param expectedBytes about how much the caller will read from the position {@code from} on */
     public VerifiedBatches(LogView view, int segment, int from, int expectedBytes) {
+        this(view, segment, from, new byte[Math.max(SECTOR_BYTES, Math.min(WINDOW_BYTES, expectedBytes))]);
+    }
+
+    /** @param window receives what is read. It has room for a batch's header */
+    public VerifiedBatches(LogView view, int segment, int from, byte[] window) {
         this.view = view;
         this.segment = segment;
         this.file = view.segmentFile(segment);
         this.size = view.segmentSizeInBytes(segment);
         this.endOffset = view.segmentEndOffset(segment);
-        this.window = new byte[Math.max(SECTOR_BYTES, Math.min(WINDOW_BYTES, expectedBytes))];
+        this.window = window;
         this.windowBuffer = Unpooled.wrappedBuffer(window);
         this.nextPosition = from;
         this.nextOffset = view.segmentBaseOffset(segment);
@@ -101,6 +106,11 @@ public final class VerifiedBatches {
             }
         }
         return nextPosition == endPosition && nextOffset <= offsetMax;
+    }
+
+    /** Whether the window is full, and has the bytes from that position on. */
+    public boolean isWindowAt(int from) {
+        return windowStart == from && windowEnd == from + window.length;
     }
 
     public @Nullable String problem() {

@@ -22,6 +22,7 @@ public final class FileRecords implements TransferableRecords {
     private final @Nullable SegmentFile file;
     private final long position;
     private final int size;
+    private volatile byte @Nullable [] loaded;
 
     /** Takes over one reference on {@code file}. */
     public FileRecords(@Nullable SegmentFile file, long position, int size) {
@@ -108,9 +109,19 @@ public final class FileRecords implements TransferableRecords {
         }
     }
 
+    /** Keeps the batches that a verification has just read, for {@link #readAndRelease}. */
+    public void setLoaded(byte[] batches) {
+        loaded = batches;
+    }
+
     /** Copies the batches into memory, and releases the file reference. Blocks on the disk. */
     public byte[] readAndRelease() throws IOException {
         try {
+            byte[] known = loaded;
+            if (known != null && file != null) {
+                requireIntact(file);
+                return known;
+            }
             byte[] bytes = new byte[size];
             readInto(0, ByteBuffer.wrap(bytes));
             return bytes;

@@ -32,6 +32,7 @@ public final class SegmentFile implements DiskFile {
 
     private final Disk disk;
     private final FileHandleCache fileHandles;
+    private final VerifiedRanges verified;
 
     /** Of 2 concurrent syncs, Linux would report a failure to only one. */
     private final Object syncLock = new Object();
@@ -69,6 +70,7 @@ public final class SegmentFile implements DiskFile {
         this.fileHandles = environment.fileHandles();
         this.path = path;
         this.writable = writable;
+        this.verified = new VerifiedRanges(this, disk);
     }
 
     private static VarHandle field(String name, Class<?> type) {
@@ -90,6 +92,10 @@ public final class SegmentFile implements DiskFile {
 
     public Path path() {
         return path;
+    }
+
+    public VerifiedRanges verified() {
+        return verified;
     }
 
     /** Makes the file read-only. */
