@@ -2,6 +2,7 @@ package io.rowlock.broker.assembly;
 
 import io.rowlock.broker.alert.AlertKind;
 import io.rowlock.broker.alert.AlertSink;
+import io.rowlock.broker.api.fetch.ReplayPacer;
 import io.rowlock.broker.cluster.MetadataCache;
 import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
@@ -9,6 +10,7 @@ import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.MetadataStore;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.broker.CleanerValues;
+import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.partition.DamageReports;
 import io.rowlock.broker.partition.LogStartOffsetManager;
@@ -61,6 +63,7 @@ public final class PartitionServices {
     private final DiskReserve diskReserve;
     private final PartitionConfigMapper configMapper;
     private final JournalService journal;
+    private final ReplayPacer replays;
     private final ReplicaManager partitions;
     private final Checkpointer checkpointer;
     private final ProducerExpiryTask producerExpiry;
@@ -98,6 +101,7 @@ public final class PartitionServices {
         PartitionLogManager logs =
                 new PartitionLogManager(directory, threads.disk(), config.diskThreads(), producers, openingProgress);
         ReplicaMetrics metrics = new ReplicaMetrics();
+        this.replays = new ReplayPacer(clock, metrics::writeLoad, directory.disk()::bytesReadFromDisks);
         this.journal = new JournalService(config, clock, threads, directory, metrics);
         List<PartitionOwner> owners = threads.owners().stream()
                 .map(owner -> new PartitionOwner(owner, clock, scheduler, threads.shortTimers(), journal.committer()))
@@ -202,6 +206,10 @@ public final class PartitionServices {
         return producerExpiry;
     }
 
+    ReplayPacer replays() {
+        return replays;
+    }
+
     DamageReports damage() {
         return damage;
     }
@@ -227,6 +235,7 @@ public final class PartitionServices {
         diskReserve.read(sink);
         journal.read(sink);
         cleaner.read(sink);
+        sink.value(BrokerMetrics.REPLAY_LIMIT, replays.currentLimit());
     }
 
     /** Follows the metadata, which opens the partitions, and starts the background services. */

@@ -62,6 +62,7 @@ public final class RecordAssembly implements FeatureAssembly {
                 hints.wrapFetch(new FetchHandler(
                         partitions,
                         node.requestReaders(),
+                        node.partitionServices().replays(),
                         node.random(),
                         fetchSessions,
                         settings.fetchMaxBytes(),

@@ -87,6 +87,9 @@ public final class BrokerMetrics {
             Metric.counter("rowlock_topic_sent_bytes_total", "Record bytes sent to consumers", "topic");
     public static final Metric TOPIC_LOG =
             Metric.gauge("rowlock_log_bytes", "Size of the logs on this node's disk", "topic");
+    public static final Metric REPLAY_LIMIT = Metric.gauge(
+            "rowlock_replay_limit_bytes",
+            "Bytes per second to which the node limits the consumers of old records, because they delay its syncs; 0 without a limit");
     public static final Metric REPLICATION_IN =
             Metric.counter("rowlock_replication_received_bytes_total", "Record bytes fetched from leaders");
     public static final Metric REPLICATION_OUT =
@@ -308,6 +311,7 @@ public final class BrokerMetrics {
                 TOPIC_BYTES_IN,
                 TOPIC_BYTES_OUT,
                 TOPIC_LOG,
+                REPLAY_LIMIT,
                 REPLICATION_IN,
                 REPLICATION_OUT,
                 PARTITIONS,

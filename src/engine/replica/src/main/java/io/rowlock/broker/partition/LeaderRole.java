@@ -145,6 +145,7 @@ final class LeaderRole implements Role {
         if (result instanceof StageResult.Staged staged) {
             long records = staged.lastOffset() - staged.baseOffset() + 1;
             partition.traffic().recordIn(records, bytes);
+            environment.metrics().recordAppend(bytes);
             if (append.origin() != AppendOrigin.COORDINATOR) {
                 partition.traffic().writers().record(append.writer(), records);
             }

@@ -30,16 +30,24 @@ final class ConnectionFetches {
     private final FetchSessionQuota slots;
     private final RandomSource random;
     private final FetcherKind fetcherKind;
+    private final ReplayPacer.@Nullable Reader pace;
     /** Fetches in arrival order. The first one is running. */
     private final Deque<Runnable> queued = new ArrayDeque<>();
 
     /** The session of the follower on this connection, if any. */
     private @Nullable FollowerSession follower;
 
-    ConnectionFetches(FetchSessionQuota slots, RandomSource random, FetcherKind fetcherKind) {
+    ConnectionFetches(
+            FetchSessionQuota slots, RandomSource random, FetcherKind fetcherKind, ReplayPacer.@Nullable Reader pace) {
+        this.pace = pace;
         this.slots = slots;
         this.random = random;
         this.fetcherKind = fetcherKind;
+    }
+
+    /** Null if the reads are not paced. */
+    ReplayPacer.@Nullable Reader pace() {
+        return pace;
     }
 
     @Nullable

@@ -88,18 +88,40 @@ final class DelayedFetch {
         targets.forEach(target -> target.resolve(partitions, access));
         if (FetchPlan.needsDisk(targets, limits)) {
             planning = true;
-            readers.execute(() -> planOnReader(targets));
+            planWhenPaced(targets);
         } else {
             decide(FetchPlan.of(targets, limits));
         }
     }
 
-    private void planOnReader(List<CachedPartition> targets) {
+    private void planWhenPaced(List<CachedPartition> targets) {
+        ReplayPacer.Reader pace = fetches.pace();
+        if (pace == null) {
+            readers.execute(() -> planOnReader(targets, false));
+            return;
+        }
+        Runnable start = () -> readers.execute(() -> pace.read(isLimited -> planOnReader(targets, isLimited)));
+        Duration pause = pace.pause();
+        if (pause.isZero()) {
+            start.run();
+        } else {
+            context.scheduler().schedule(pause, () -> {
+                if (!done) {
+                    start.run();
+                }
+            });
+        }
+    }
+
+    /** Returns the bytes that it has loaded. */
+    private long planOnReader(List<CachedPartition> targets, boolean isLimited) {
         FetchPlan plan = FetchPlan.of(targets, limits).prefetched(limits);
+        long loaded = plan.coldBytes() + (isLimited ? 0 : plan.readAhead(limits));
         context.execute(() -> {
             planning = false;
             decide(plan);
         });
+        return loaded;
     }
 
     private void decide(FetchPlan plan) {

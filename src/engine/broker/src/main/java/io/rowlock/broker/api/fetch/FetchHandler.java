@@ -42,13 +42,15 @@ public final class FetchHandler implements ApiHandler<FetchRequest, FetchRespons
     public FetchHandler(
             ReplicaManager partitions,
             Executor readers,
+            ReplayPacer replays,
             RandomSource random,
             FetchSessionQuota slots,
             int maxBytes,
             Supplier<MetadataImage> image,
             int nodeId,
             boolean nearestRead) {
-        this.sessions = new FetchSessionManager(partitions, readers, random, slots, maxBytes, FetcherKind.CONSUMERS);
+        this.sessions =
+                new FetchSessionManager(partitions, readers, replays, random, slots, maxBytes, FetcherKind.CONSUMERS);
         this.image = image;
         this.nodeId = nodeId;
         this.nearestRead = nearestRead;

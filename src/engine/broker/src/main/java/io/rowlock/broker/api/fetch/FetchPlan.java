@@ -287,14 +287,22 @@ final class FetchPlan {
     FetchPlan prefetched(FetchLimits limits) {
         FetchPlan warm = new FetchPlan();
         results.forEach(result -> warm.add(prefetched(result, limits)));
-        warm.readAhead(limits);
         return warm;
     }
 
-    /** Prepares the next fetches of a client that is catching up, so that they need no reader thread. */
-    private void readAhead(FetchLimits limits) {
+    /** The bytes of its records that may have come from the disk. */
+    long coldBytes() {
+        return results.stream()
+                .filter(result -> result.slice() != null && !result.slice().hot())
+                .mapToLong(PartitionFetchResult::bytes)
+                .sum();
+    }
+
+    /** Prepares the next fetches of a client that is catching up, so that they need no reader thread. Returns their bytes. */
+    long readAhead(FetchLimits limits) {
         // The thread's cost is small beside that of a larger response.
-        long bytesLeft = bytes > READ_AHEAD_BYTES / 4 ? 0 : READ_AHEAD_BYTES;
+        long bytesMax = bytes > READ_AHEAD_BYTES / 4 ? 0 : READ_AHEAD_BYTES;
+        long bytesLeft = bytesMax;
         for (PartitionFetchResult result : results) {
             if (bytesLeft > 0 && result.slice() != null && !result.slice().hot()) {
                 ReadAhead next = readAhead(result.target(), result.slice(), limits, bytesLeft);
@@ -302,6 +310,7 @@ final class FetchPlan {
                 bytesLeft -= next == null ? 0 : next.bytes();
             }
         }
+        return bytesMax - bytesLeft;
     }
 
     private static @Nullable ReadAhead readAhead(

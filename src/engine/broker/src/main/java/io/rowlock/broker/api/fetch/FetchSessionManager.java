@@ -30,6 +30,7 @@ final class FetchSessionManager {
 
     private final ReplicaManager partitions;
     private final Executor readers;
+    private final @Nullable ReplayPacer replays;
     private final RandomSource random;
     private final FetchSessionQuota slots;
     private final int maxBytes;
@@ -37,18 +38,21 @@ final class FetchSessionManager {
 
     /**
      * @param readers runs blocking disk reads
+     * @param replays null for followers, whose delay would put records at risk
      * @param maxBytes the limit for one response, even if the request allows more
      * @param fetcherKind the kind of client
      */
     FetchSessionManager(
             ReplicaManager partitions,
             Executor readers,
+            @Nullable ReplayPacer replays,
             RandomSource random,
             FetchSessionQuota slots,
             int maxBytes,
             FetcherKind fetcherKind) {
         this.partitions = partitions;
         this.readers = readers;
+        this.replays = replays;
         this.random = random;
         this.slots = slots;
         this.maxBytes = maxBytes;
@@ -57,7 +61,8 @@ final class FetchSessionManager {
 
     ConnectionFetches of(RequestContext context) {
         return context.attachment(ConnectionFetches.class, () -> {
-            ConnectionFetches fresh = new ConnectionFetches(slots, random, fetcherKind);
+            ConnectionFetches fresh =
+                    new ConnectionFetches(slots, random, fetcherKind, replays == null ? null : replays.newReader());
             context.onClose(fresh::close);
             return fresh;
         });

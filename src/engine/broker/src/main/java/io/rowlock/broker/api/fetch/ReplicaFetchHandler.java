@@ -65,6 +65,7 @@ public final class ReplicaFetchHandler implements ApiHandler<FetchRequest, Fetch
         this.sessions = new FetchSessionManager(
                 partitions,
                 readers,
+                null,
                 random,
                 slots,
                 Integer.MAX_VALUE,

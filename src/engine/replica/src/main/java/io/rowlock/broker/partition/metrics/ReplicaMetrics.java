@@ -3,6 +3,7 @@ package io.rowlock.broker.partition.metrics;
 import io.rowlock.broker.metrics.BrokerMetrics;
 import io.rowlock.broker.metrics.LatencyHistogram;
 import io.rowlock.broker.metrics.MetricSink;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 
 /** The timers and counters that all replicas of a node share. Thread-safe. */
@@ -13,6 +14,10 @@ public final class ReplicaMetrics {
     private final LatencyHistogram owner = new LatencyHistogram();
     private final LatencyHistogram disk = new LatencyHistogram();
     private final LatencyHistogram replicas = new LatencyHistogram();
+    private final LongAdder syncCount = new LongAdder();
+    private final DoubleAdder syncNanos = new DoubleAdder();
+    private final DoubleAdder squaredSyncNanos = new DoubleAdder();
+    private final LongAdder appended = new LongAdder();
     private final LongAdder isrExpands = new LongAdder();
     private final LongAdder isrShrinks = new LongAdder();
     private final LongAdder replicatedIn = new LongAdder();
@@ -23,6 +28,20 @@ public final class ReplicaMetrics {
     /** The duration of a log sync, until the owner has processed its result. */
     public void recordSync(long tookNanos) {
         syncs.add(tookNanos);
+        syncCount.increment();
+        syncNanos.add((double) tookNanos);
+        squaredSyncNanos.add((double) tookNanos * tookNanos);
+    }
+
+    /** Counts the bytes that a leader has appended. */
+    public void recordAppend(int bytes) {
+        appended.add(bytes);
+    }
+
+    /** The writes since the node's start. */
+    public WriteLoad writeLoad() {
+        return new WriteLoad(
+                appended.sum() + replicatedIn.sum(), syncCount.sum(), syncNanos.sum(), squaredSyncNanos.sum());
     }
 
     /** The time that an append waited for the owner. */
