@@ -163,6 +163,19 @@ class ClusterPositionsTest extends ConsumeContract {
         assertThat(committed("g")).containsExactly(1L);
     }
 
+    /** The store leaves out an offset that it has just written. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRepeatedResetReachesAPositionThatHasAppearedMeanwhile(boolean besideAChange) {
+        OffsetKey other = new OffsetKey("other", TOPIC, 0);
+        commit(offset(KEY, 3, false), offset(other, 1, true));
+        assertThat(consume("3, 3")).isTrue();
+        commit(offset(KEY, 3, false), offset(other, besideAChange ? 2 : 1, true));
+
+        assertThat(committed("g")).containsExactly(3L);
+        assertThat(consume("3, 3")).isTrue();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aResetOutlastsTheOpenTransactionOfTheFirstRecord(boolean inBatch) throws SQLException {

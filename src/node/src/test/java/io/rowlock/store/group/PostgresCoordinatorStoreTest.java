@@ -30,6 +30,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the {@code CoordinatorStore} contract tests against PostgreSQL. */
 @QuarkusTest
@@ -60,12 +62,14 @@ class PostgresCoordinatorStoreTest implements GroupStoreContract {
         TestDatabase.empty(dataSource);
     }
 
-    @Test
-    void anUnchangedOffsetIsWrittenAgainAfterASecondOrOnANewConnection() throws SQLException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnchangedOffsetIsWrittenAgainAfterASecondOrOnANewConnection(boolean fromMember) throws SQLException {
         SimClock clock = new SimClock();
         RecentCommits recent = new RecentCommits(clock);
         Map<Integer, Long> held = held();
-        List<OffsetCommit> same = List.of(new OffsetCommit(new OffsetKey("g", topic("t"), 0), 7, -1, "", null, true));
+        List<OffsetCommit> same =
+                List.of(new OffsetCommit(new OffsetKey("g", topic("t"), 0), 7, -1, "", null, fromMember));
         List<Integer> written = new ArrayList<>();
         for (AgroalDataSource source : List.of(coordinatorSource, dataSource)) {
             try (Connection connection = source.getConnection()) {

@@ -48,15 +48,13 @@ final class OffsetCommitRows {
                 reset_at = coalesce(excluded.reset_at, o.reset_at)
             """;
 
-    /** Whether the written row may be hidden by a position, which then needs further statements. */
-    private static final String HAS_POSITION = """
-            EXISTS (
-                SELECT FROM rowlock.consumer_position AS p
-                WHERE p.group_id = o.group_id AND p.topic_id = o.topic_id AND p.partition_index = o.partition_index)
-            """;
+    /** Whether a group has a position, which may hide a written row and then needs further statements. */
+    private static final String HAS_POSITION =
+            "EXISTS (SELECT FROM rowlock.consumer_position AS p WHERE p.group_id = %s)";
 
     /** The fast path for a single offset. Without arrays it costs little more than a plain upsert. */
-    private static final String ONE = """
+    private static final String ONE =
+            """
             WITH owned AS MATERIALIZED (
                 SELECT slot FROM rowlock.coordinator_slot WHERE slot = ? AND epoch = ? FOR SHARE
             )
@@ -66,7 +64,7 @@ final class OffsetCommitRows {
                 CASE WHEN ? THEN clock_timestamp() + ? * interval '1 millisecond' END,
                 CASE WHEN ? THEN ? END, CASE WHEN ? THEN clock_timestamp() END
             FROM owned
-            """ + ON_CONFLICT + "RETURNING " + HAS_POSITION;
+            """ + ON_CONFLICT + "RETURNING " + HAS_POSITION.formatted("o.group_id");
 
     private static final String GIVEN = """
             unnest(
@@ -84,8 +82,7 @@ final class OffsetCommitRows {
             """;
 
     private static final String MANY = SlotRows.OWNED + ", kept AS (" + INTO + SELECT_ROWS + "FROM " + GIVEN
-            + ON_CONFLICT + "RETURNING " + HAS_POSITION
-            + "AS has_position) SELECT slot, EXISTS (SELECT FROM kept WHERE has_position) FROM owned";
+            + ON_CONFLICT + ") SELECT slot, " + HAS_POSITION.formatted("ANY (?::text[])") + " FROM owned";
 
     private static final String MANY_CREATING_GROUPS =
             SlotRows.OWNED + ", given AS MATERIALIZED (SELECT c.* FROM " + GIVEN
@@ -111,10 +108,21 @@ final class OffsetCommitRows {
 
     private OffsetCommitRows() {}
 
-    /** @param sql in auto-commit mode */
-    static GroupStore.CommitResult write(Sql sql, Map<Integer, Long> held, List<OffsetCommit> commits) {
-        Written written = writeOffsets(sql, held, WriteValidator.lastPerKey(held, commits));
-        return written.mayHavePositions() ? PositionRows.apply(sql, held, commits, written.result()) : written.result();
+    /**
+     * @param sql in auto-commit mode
+     * @param withPositions what to write instead if one of their groups has a position. It includes {@code commits}
+     */
+    static GroupStore.CommitResult write(
+            Sql sql, Map<Integer, Long> held, List<OffsetCommit> commits, List<OffsetCommit> withPositions) {
+        Set<String> groups = new HashSet<>();
+        withPositions.forEach(commit -> groups.add(commit.key().groupId()));
+        Written written = writeOffsets(sql, held, WriteValidator.lastPerKey(held, commits), groups);
+        if (!written.mayHavePositions()) {
+            return written.result();
+        }
+        return withPositions.size() > commits.size()
+                ? write(sql, held, withPositions, withPositions)
+                : PositionRows.apply(sql, held, commits, written.result());
     }
 
     /**
@@ -122,15 +130,16 @@ final class OffsetCommitRows {
      *
      * @param commits without duplicate keys
      */
-    private static Written writeOffsets(Sql sql, Map<Integer, Long> held, Collection<OffsetCommit> commits) {
+    private static Written writeOffsets(
+            Sql sql, Map<Integer, Long> held, Collection<OffsetCommit> commits, Set<String> groups) {
         for (int attempt = 1; ; attempt++) {
             try {
                 if (attempt > 1) {
                     return new Written(writeCreatingGroups(sql, held, commits), true);
                 }
-                return held.size() == 1 && commits.size() == 1
+                return held.size() == 1 && commits.size() == 1 && groups.size() == 1
                         ? writeOne(sql, held, commits.iterator().next())
-                        : writeMany(sql, held, commits);
+                        : writeMany(sql, held, commits, groups);
             } catch (Sql.Failure e) {
                 if (attempt == ATTEMPTS
                         || !FOREIGN_KEY_VIOLATION.equals(e.checked().getSQLState())) {
@@ -162,9 +171,14 @@ final class OffsetCommitRows {
         return written(hasPosition.isEmpty() ? Set.of(slot.getKey()) : Set.of(), hasPosition.contains(true));
     }
 
-    private static Written writeMany(Sql sql, Map<Integer, Long> held, Collection<OffsetCommit> commits) {
+    private static Written writeMany(
+            Sql sql, Map<Integer, Long> held, Collection<OffsetCommit> commits, Set<String> groups) {
         Map<Integer, Boolean> hasPositions = new HashMap<>();
-        sql.forEach(MANY, row -> hasPositions.put(row.getInt(1), row.getBoolean(2)), allColumns(held, commits));
+        sql.forEach(
+                MANY,
+                row -> hasPositions.put(row.getInt(1), row.getBoolean(2)),
+                allColumns(held, commits),
+                Sql.storedIds(groups, id -> id));
         Set<Integer> lost = new HashSet<>(held.keySet());
         lost.removeAll(hasPositions.keySet());
         return written(lost, hasPositions.containsValue(true));

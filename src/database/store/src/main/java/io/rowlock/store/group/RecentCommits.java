@@ -23,6 +23,9 @@ import org.postgresql.PGConnection;
  * Commits offsets, and leaves out those that this node has just written with the same values. A Java consumer commits all its partitions
  * each time, although most have not moved. Thread-safe, if the writes of one group do not overlap.
  *
+ * <p>The commit of a non-member also resets a position, which {@code rowlock.consume} may have created since the last write. So the
+ * statement looks for positions of the groups, and all offsets are written if it finds one.
+ *
  * <p>Only the holder of a slot's epoch changes a group's offsets, and it {@linkplain #forget reports} its other writes.
  */
 public final class RecentCommits {
@@ -53,6 +56,7 @@ public final class RecentCommits {
         Map<OffsetKey, Written> written =
                 periodOf(connection.unwrap(PGConnection.class)).written();
         List<Written> changed = new ArrayList<>();
+        boolean repeatsReset = false;
         for (OffsetCommit commit : commits) {
             Written next = new Written(
                     commit, held.get(CoordinatorSlots.of(commit.key().groupId(), held.keySet())));
@@ -61,13 +65,16 @@ public final class RecentCommits {
                 // value.
                 written.remove(commit.key());
                 changed.add(next);
+            } else {
+                repeatsReset |= !commit.fromMember();
             }
         }
         // It runs without offsets too, because it shows that the slots are still held.
-        GroupStore.CommitResult result = Sql.on(
-                connection,
-                sql -> OffsetCommitRows.write(
-                        sql, held, changed.stream().map(Written::commit).toList()));
+        List<OffsetCommit> needed = changed.stream().map(Written::commit).toList();
+        List<OffsetCommit> withPositions = repeatsReset ? commits : needed;
+        GroupStore.CommitResult result =
+                Sql.on(connection, sql -> OffsetCommitRows.write(sql, held, needed, withPositions));
+        result.positions().forEach(written::remove);
         for (Written each : changed) {
             if (written.size() < OFFSETS_MAX && isRepeatable(each.commit(), result)) {
                 written.put(each.commit().key(), each);
@@ -78,10 +85,8 @@ public final class RecentCommits {
         return result;
     }
 
-    /** Each commit of a non-member also resets a position. */
     private static boolean isRepeatable(OffsetCommit commit, GroupStore.CommitResult result) {
-        return commit.fromMember()
-                && commit.retention() == null
+        return commit.retention() == null
                 && commit.key().groupId().length() + commit.metadata().length() <= TEXT_LENGTH_MAX
                 && result.lostSlots().isEmpty()
                 && !result.missingTopics().contains(commit.key().topicId())

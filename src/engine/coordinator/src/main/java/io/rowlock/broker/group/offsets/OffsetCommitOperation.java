@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 /**
  * Persists the offsets of one OffsetCommit request.
  *
- * <p>The PostgreSQL store leaves out a member's offset if it wrote the same values less than 1 s ago. Within that
- * second, a repeated commit therefore also succeeds if its topic was deleted, or if {@code rowlock.consume} has taken
- * over its partition. It has no effect in either case.
+ * <p>The PostgreSQL store leaves out an offset if it wrote the same values less than 1 s ago. Within that second, a
+ * repeated commit therefore also succeeds if its topic was deleted, or if it is a member's and {@code rowlock.consume}
+ * has taken over its partition. It has no effect in either case.
  */
 public final class OffsetCommitOperation extends StoreOperation {
 
