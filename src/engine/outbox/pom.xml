@@ -24,4 +24,23 @@
       <artifactId>rowlock-security</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- A build with -Dquickly neither builds nor resolves these. -->
+    <profile>
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!quickly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rowlock</groupId>
+          <artifactId>rowlock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

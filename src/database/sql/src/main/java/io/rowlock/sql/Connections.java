@@ -55,6 +55,9 @@ final class Connections {
     private volatile @Nullable Connection current;
     private volatile boolean closed;
 
+    /** What is known about the current dedicated connection, or null before its first use. */
+    private @Nullable DirectSession direct;
+
     private Connections(Opener opener, boolean retain) {
         this.opener = opener;
         this.retain = retain;
@@ -97,10 +100,14 @@ final class Connections {
             requireOpen();
             connection = opener.open();
             current = connection;
+            direct = null;
         }
         boolean reusable = false;
         try {
             requireOpen();
+            if (retain && direct == null) {
+                direct = DirectSession.of(connection);
+            }
             T result = work.apply(connection);
             reusable = retain;
             return result;
@@ -176,9 +183,33 @@ final class Connections {
                 .get(0);
     }
 
+    /** Subscribes a dedicated connection to the applications' wake-ups, unless it leads to a pooler. */
+    void listen(Connection connection) throws SQLException {
+        if (direct != null) {
+            direct.listen(connection);
+        }
+    }
+
+    boolean isListening() {
+        return current != null && direct != null && direct.isListening();
+    }
+
+    /** Returns whether a notification has arrived in that time. Also true if the connection has failed, so that a call reports it. */
+    boolean awaitNotification(Duration limit) {
+        Connection connection = current;
+        try {
+            return connection != null && DirectSession.awaitNotification(connection, limit);
+        } catch (SQLException e) {
+            LOG.log(System.Logger.Level.DEBUG, "Closing the connection of an outbox: {0}", e.getMessage());
+            disconnect();
+            return true;
+        }
+    }
+
     /**
-     * Replaces a dedicated connection between two calls, or closes it if the server grants no new one, as during a shutdown. It keeps the
-     * connection if the server has no free one.
+     * Opens a new dedicated connection between two calls. It closes the old one if the server grants none, as during a shutdown, and
+     * keeps it if the server has no free one. It also keeps a session of the same server for some time, because that has compiled the
+     * functions.
      */
     void reconnect() {
         Connection old = current;
@@ -186,14 +217,22 @@ final class Connections {
             return;
         }
         try {
-            current = opener.open();
+            Connection fresh = opener.open();
+            current = fresh;
+            DirectSession before = direct;
+            direct = DirectSession.of(fresh);
+            if (before != null && before.mayOutlast(direct)) {
+                direct = before;
+                current = old;
+                old = fresh;
+            }
         } catch (SQLException e) {
             if (TOO_MANY_CONNECTIONS.equals(e.getSQLState())) {
                 LOG.log(System.Logger.Level.DEBUG, "Keeping the connection of an outbox: {0}", e.getMessage());
                 return;
             }
             LOG.log(System.Logger.Level.DEBUG, "Closing the connection of an outbox: {0}", e.getMessage());
-            current = null;
+            disconnect();
         }
         try {
             old.close();

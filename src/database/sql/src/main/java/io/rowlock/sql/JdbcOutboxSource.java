@@ -181,9 +181,11 @@ public final class JdbcOutboxSource implements OutboxSource {
         }
         Object[] parameters =
                 hasCursor ? new Object[] {hasSinks, live.cursor, rowsMax, bytesMax} : new Object[] {rowsMax, bytesMax};
-        return connections.call(
-                connection -> query(connection, hasCursor ? POLL_FROM : POLL, this::onPolled, parameters)
-                        .get(0));
+        return connections.call(connection -> {
+            connections.listen(connection);
+            return query(connection, hasCursor ? POLL_FROM : POLL, this::onPolled, parameters)
+                    .get(0);
+        });
     }
 
     private Poll onPolled(ResultSet row) throws SQLException {
@@ -335,6 +337,16 @@ public final class JdbcOutboxSource implements OutboxSource {
     @Override
     public void reconnect() {
         connections.reconnect();
+    }
+
+    @Override
+    public boolean isListening() {
+        return connections.isListening();
+    }
+
+    @Override
+    public boolean awaitWakeUp(Duration limit) {
+        return connections.awaitNotification(limit);
     }
 
     @Override

@@ -43,14 +43,13 @@ DECLARE
     names text[];
     contents bytea[];
     bytes bigint := coalesce(octet_length(key), 0)::bigint + coalesce(octet_length(value), 0);
-    header_count bigint := 0;
+    header_count bigint;
     header_bytes bigint;
     encoded_headers bigint;
     encoded bigint;
     bytes_max bigint := nullif(current_setting('rowlock.max_record_bytes', true), '')::bigint;
     -- The default is that of max.message.bytes. A limit on the content replaces this one.
-    encoded_max bigint := CASE WHEN bytes_max IS NULL
-        THEN coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588) END;
+    encoded_max bigint := coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588);
 BEGIN
     -- Trimming the valid bytes is cheaper than a regular expression.
     IF topic IS NULL OR octet_length(topic) > 249 OR topic IN ('', '.', '..')
@@ -79,18 +78,21 @@ BEGIN
         FROM unnest(names, contents) AS h (header_key, header_value),
             LATERAL (SELECT octet_length(convert_to(header_key, 'UTF8')) AS n, coalesce(octet_length(header_value), 0) AS c) AS lengths;
     END IF;
-    -- A record starts with 3 bytes of attributes and deltas. Its batch adds the record's length and a header of 61 bytes.
-    encoded := 3 + bytes + rowlock.outbox_varint_bytes(octet_length(key)) + rowlock.outbox_varint_bytes(octet_length(value))
-        + rowlock.outbox_varint_bytes(header_count) + coalesce(encoded_headers, 0);
-    encoded := 61 + rowlock.outbox_varint_bytes(encoded) + encoded;
-    bytes := bytes + coalesce(header_bytes, 0);
-    IF bytes > least(bytes_max, 8388608) THEN
-        RAISE EXCEPTION 'The record for topic "%" has % bytes, but the limit is %', topic, bytes, least(bytes_max, 8388608)
-            USING ERRCODE = 'program_limit_exceeded';
-    ELSIF encoded > encoded_max THEN
-        RAISE EXCEPTION 'The record for topic "%" needs a batch of % bytes, but the limit is %', topic, encoded, encoded_max
-            USING ERRCODE = 'program_limit_exceeded',
-                HINT = 'Raise the topic''s max.message.bytes, and SET rowlock.max_batch_bytes to the same value.';
+    -- PostgreSQL prepares each expression that runs once in every transaction, so a small record skips the exact size.
+    IF headers IS NOT NULL OR bytes > least(bytes_max, encoded_max - 80, 8388608) THEN
+        -- A record starts with 3 bytes of attributes and deltas. Its batch adds the record's length and a header of 61 bytes.
+        encoded := 3 + bytes + rowlock.outbox_varint_bytes(octet_length(key)) + rowlock.outbox_varint_bytes(octet_length(value))
+            + rowlock.outbox_varint_bytes(coalesce(header_count, 0)) + coalesce(encoded_headers, 0);
+        encoded := 61 + rowlock.outbox_varint_bytes(encoded) + encoded;
+        bytes := bytes + coalesce(header_bytes, 0);
+        IF bytes > least(bytes_max, 8388608) THEN
+            RAISE EXCEPTION 'The record for topic "%" has % bytes, but the limit is %', topic, bytes, least(bytes_max, 8388608)
+                USING ERRCODE = 'program_limit_exceeded';
+        ELSIF bytes_max IS NULL AND encoded > encoded_max THEN
+            RAISE EXCEPTION 'The record for topic "%" needs a batch of % bytes, but the limit is %', topic, encoded, encoded_max
+                USING ERRCODE = 'program_limit_exceeded',
+                    HINT = 'Raise the topic''s max.message.bytes, and SET rowlock.max_batch_bytes to the same value.';
+        END IF;
     END IF;
     -- This is cheaper than RETURNING.
     row_id := nextval('rowlock.outbox_id');

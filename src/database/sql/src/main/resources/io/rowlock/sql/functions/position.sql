@@ -4,12 +4,24 @@
 CREATE OR REPLACE FUNCTION rowlock.consume(
     "group" text, topic text, partition integer, "offset" bigint,
     expected bigint DEFAULT NULL, topic_id uuid DEFAULT NULL, leader_epoch integer DEFAULT NULL)
-RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET jit = off AS $$
+RETURNS boolean LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp SET enable_seqscan = off SET jit = off
+SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-    label text := format('group "%s" in %s-%s', "group", topic, partition);
+    label text;
     record_epoch integer := CASE WHEN leader_epoch >= 0 THEN leader_epoch END;
     stored rowlock.consumer_position;
 BEGIN
+    -- One statement passes a new record that certainly passes all checks. The rest of the function decides the other calls.
+    UPDATE rowlock.consumer_position AS p
+    SET next_offset = "offset" + 1, leader_epoch = record_epoch, version = p.version + 1, updated_at = clock_timestamp()
+    WHERE p.group_id = "group" AND p.topic = consume.topic AND p.partition_index = partition
+        AND p.next_offset = "offset" AND "offset" < 9223372036854775807 AND coalesce(expected, 0) BETWEEN 0 AND "offset"
+        AND coalesce(p.topic_id = consume.topic_id, consume.topic_id IS NULL) AND (record_epoch < p.leader_epoch) IS NOT TRUE
+        AND NOT EXISTS (SELECT FROM rowlock.role_group);
+    IF FOUND THEN
+        RETURN true;
+    END IF;
+    label := format('group "%s" in %s-%s', "group", topic, partition);
     PERFORM rowlock.position_check_key("group", topic, partition), rowlock.position_check_group("group");
     LOOP
         SELECT * INTO stored FROM rowlock.consumer_position AS p

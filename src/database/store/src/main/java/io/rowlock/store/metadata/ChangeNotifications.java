@@ -19,7 +19,7 @@ import org.postgresql.jdbc.PgConnection;
 
 /**
  * Prompts the {@link MetadataCache} to poll after each committed change, with {@code LISTEN} on a dedicated connection
- * and thread. It also reports changes of the coordinator slots and of the schema registry. Without the connection, the node
+ * and thread. It also reports changes of the coordinator slots and of the schema registry, and wake-ups of the outbox relay. Without the connection, the node
  * polls for metadata and slots. Thread-safe.
  */
 public final class ChangeNotifications implements AutoCloseable {
@@ -33,6 +33,7 @@ public final class ChangeNotifications implements AutoCloseable {
 
     private static final String METADATA_CHANNEL = "rowlock_change";
     private static final String SLOT_CHANNEL = "rowlock_slots";
+    private static final String OUTBOX_CHANNEL = "rowlock_outbox";
 
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
@@ -97,8 +98,8 @@ public final class ChangeNotifications implements AutoCloseable {
 
     private void receive(PgConnection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(
-                    "LISTEN " + METADATA_CHANNEL + "; LISTEN " + SLOT_CHANNEL + "; LISTEN " + REGISTRY_CHANNEL);
+            statement.execute("LISTEN " + METADATA_CHANNEL + "; LISTEN " + SLOT_CHANNEL + "; LISTEN " + REGISTRY_CHANNEL
+                    + "; LISTEN " + OUTBOX_CHANNEL);
         }
         metadata.setNotificationsActive(true);
         registryListener.run();
@@ -111,6 +112,9 @@ public final class ChangeNotifications implements AutoCloseable {
             }
             if (channels.contains(SLOT_CHANNEL)) {
                 metadata.hints().onSlotNotification();
+            }
+            if (channels.contains(OUTBOX_CHANNEL)) {
+                metadata.hints().onOutboxNotification();
             }
             if (channels.contains(REGISTRY_CHANNEL)) {
                 registryListener.run();

@@ -13,7 +13,6 @@ import io.rowlock.broker.metrics.MetricSink;
 import io.rowlock.broker.outbox.sink.SinkRunner;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.outbox.source.TopicConsumers;
-import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
 import java.time.Duration;
@@ -27,11 +26,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves one source on one node. It waits for the source's lease, then runs a {@link RelaySession}, and polls less often the longer
- * the outbox stays empty. Thread-safe.
+ * Serves one source on one node. It waits for the source's lease, then runs a {@link RelaySession}, and pauses between its rounds
+ * as the {@link PollTimer} decides. Thread-safe.
  *
- * <p>The relay replaces its connection to an attached database every 10 s, because a smart shutdown of PostgreSQL waits
- * for open sessions. It keeps the old connection if the server has no free one. With several hosts in the URL, it can
+ * <p>The relay opens a new connection to an attached database every 10 s, because a smart shutdown of PostgreSQL waits
+ * for open sessions, and rejects new ones. It keeps the old connection if the server has no free one. With several hosts in the URL, it can
  * tell that only for the last one.
  */
 public final class OutboxRelay {
@@ -41,12 +40,6 @@ public final class OutboxRelay {
 
     /** Longer than the claim interval, so that another node gets its turn after a failure. */
     private static final Duration FAILURE_PAUSE = Duration.ofMillis(1_500);
-
-    private static final Duration POLL_INTERVAL_MIN = Duration.ofMillis(20);
-    private static final Duration POLL_INTERVAL_MAX = Duration.ofSeconds(1);
-
-    /** The poll interval is the idle time divided by this. */
-    private static final int IDLE_DIVISOR = 100;
 
     private static final Duration BACKLOG_INTERVAL = Duration.ofSeconds(10);
 
@@ -59,6 +52,7 @@ public final class OutboxRelay {
     private final Executor thread;
     private final SinkRunner sinks;
     private final RelayPace pace;
+    private final PollTimer timer;
     private final OutageLogger outage;
     /** Takes the failures while this node has had no work in the cluster's database, whose operator may not use this feature. */
     private final OutageLogger idleOutage;
@@ -72,8 +66,6 @@ public final class OutboxRelay {
     private volatile @Nullable RelaySession session;
 
     // Confined to the thread.
-    private Scheduler.@Nullable Timer timer;
-    private long activeNanos;
     private long backlogDueNanos;
     private long reconnectedNanos;
 
@@ -94,30 +86,25 @@ public final class OutboxRelay {
                 ? new OutageLogger(environment.clock(), LOG, "Polling the cluster's database")
                 : outage;
         this.reconnectedNanos = environment.clock().monotonicNanos();
-        this.activeNanos = environment.clock().monotonicNanos() - POLL_INTERVAL_MAX.toNanos() * IDLE_DIVISOR;
+        this.timer = new PollTimer(environment.clock(), environment.scheduler(), thread, source, this::step);
     }
 
     public void start() {
+        if (name.equals(OutboxSource.CLUSTER)) {
+            environment.hints().setOutboxListener(() -> {
+                if (session != null) {
+                    timer.wakeUp();
+                }
+            });
+        }
         thread.execute(this::step);
     }
 
     /** Releases the lease after the current round. Never fails, but takes as long as the source does. */
     public CompletionStage<Void> stop() {
         stopping = true;
-        thread.execute(() -> {
-            if (timer != null) {
-                timer.cancel();
-                wake();
-            }
-        });
+        thread.execute(timer::endPause);
         return stopped;
-    }
-
-    private void wake() {
-        if (timer != null) {
-            timer = null;
-            step();
-        }
     }
 
     private void step() {
@@ -131,7 +118,7 @@ public final class OutboxRelay {
                             } else if (stopping || pause.isZero()) {
                                 step();
                             } else {
-                                timer = environment.scheduler().schedule(pause, () -> thread.execute(this::wake));
+                                timer.pause(pause, session != null);
                             }
                         },
                         thread);
@@ -209,31 +196,15 @@ public final class OutboxRelay {
                             },
                             thread);
         }
+        timer.onRoundBegan();
         return current.round()
                 .thenApplyAsync(
                         activity -> {
                             succeeded();
-                            long now = environment.clock().monotonicNanos();
-                            activeNanos = activity == RelaySession.Activity.NONE ? activeNanos : now;
                             sinks.setActive(current.polled().hasSinks());
-                            long interval = Math.max(
-                                    POLL_INTERVAL_MIN.toNanos(),
-                                    Math.min(
-                                            longestInterval(current, now - began), (now - activeNanos) / IDLE_DIVISOR));
-                            return Duration.ofNanos(
-                                    activity == RelaySession.Activity.BACKLOG
-                                            ? 0
-                                            : Math.max(0, began + interval - now));
+                            return timer.pauseAfter(activity, current.polled().untilDue());
                         },
                         thread);
-    }
-
-    /** The poll ran during the round, so its due time is counted from the round's end. */
-    private static long longestInterval(RelaySession current, long roundNanos) {
-        Duration untilDue = current.polled().untilDue();
-        return untilDue == null
-                ? POLL_INTERVAL_MAX.toNanos()
-                : Math.min(POLL_INTERVAL_MAX.toNanos(), roundNanos + untilDue.toNanos());
     }
 
     private void succeeded() {

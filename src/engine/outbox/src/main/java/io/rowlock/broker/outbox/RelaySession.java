@@ -54,6 +54,8 @@ final class RelaySession {
     enum Activity {
         NONE,
         SOME,
+        /** It has sent new rows, so others are likely to follow. */
+        ROWS,
         /** More rows are waiting. */
         BACKLOG
     }
@@ -76,6 +78,10 @@ final class RelaySession {
     private short producerEpoch = Short.MAX_VALUE;
 
     private OutboxSource.Poll polled = OutboxSource.Poll.UNSUPPORTED;
+    private long polledNanos;
+
+    /** Whether the last round ended with {@link Activity#ROWS}. */
+    private boolean sentRows;
 
     RelaySession(
             String name,
@@ -164,6 +170,8 @@ final class RelaySession {
     }
 
     CompletionStage<Activity> round() {
+        boolean expectsRows = sentRows;
+        sentRows = false;
         if (relayPartitions.isAnyUnreachableFor(UNREACHABLE_MAX)) {
             throw new IllegalStateException(
                     "a partition's leader has been unreachable for " + UNREACHABLE_MAX.toSeconds() + " s");
@@ -183,19 +191,27 @@ final class RelaySession {
                 return CompletableFuture.completedFuture(Activity.SOME);
             }
             BatchPlan plan = new BatchPlan(environment, relayPartitions, checked, image);
+            long now = environment.clock().monotonicNanos();
+            // A poll is the most expensive call of a short round. Scheduled records need one only at the usual
+            // interval.
+            if (expectsRows && now - polledNanos < PollTimer.INTERVAL_MIN.toNanos()) {
+                return readAndRelay(plan, readLanes, true, !settled.isEmpty());
+            }
+            polledNanos = now;
             return source.poll(pace.scale(DUE_ROWS_MAX), pace.scale(DUE_BYTES_MAX))
                     .thenComposeAsync(
                             poll -> {
                                 polled = poll;
-                                return readAndRelay(plan, readLanes, !settled.isEmpty());
+                                return readAndRelay(plan, readLanes, poll.hasRows(), !settled.isEmpty());
                             },
                             thread);
         });
     }
 
-    private CompletionStage<Activity> readAndRelay(BatchPlan plan, List<PartitionId> readLanes, boolean settledAny) {
+    private CompletionStage<Activity> readAndRelay(
+            BatchPlan plan, List<PartitionId> readLanes, boolean mayHaveRows, boolean settledAny) {
         long began = environment.clock().monotonicNanos();
-        CompletionStage<List<OutboxRow>> read = polled.hasRows() || !readLanes.isEmpty()
+        CompletionStage<List<OutboxRow>> read = mayHaveRows || !readLanes.isEmpty()
                 ? source.read(readLanes, pace.scale(READ_ROWS_MAX), pace.scale(READ_BYTES_MAX))
                 : CompletableFuture.completedFuture(List.of());
         return read.thenComposeAsync(
@@ -250,7 +266,8 @@ final class RelaySession {
                     if (plan.changes.isEmpty()) {
                         return settledAny || checking ? Activity.SOME : Activity.NONE;
                     }
-                    return more ? Activity.BACKLOG : Activity.SOME;
+                    sentRows = !more && !plan.changes.batches().isEmpty();
+                    return more ? Activity.BACKLOG : sentRows ? Activity.ROWS : Activity.SOME;
                 },
                 thread);
     }

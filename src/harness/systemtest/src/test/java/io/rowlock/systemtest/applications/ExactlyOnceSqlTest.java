@@ -8,6 +8,7 @@ import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.Target;
+import io.rowlock.systemtest.WakeUpListener;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
@@ -113,7 +114,7 @@ class ExactlyOnceSqlTest {
     }
 
     @Test
-    void aFailedRecordIsRetriedBeforeLaterOnesAndTakesEffectOnce() {
+    void aFailedRecordIsRetriedBeforeLaterOnesAndTakesEffectOnce() throws SQLException {
         send("orders", 0, "a", "flaky", "rollback", "b");
 
         awaitCommitted("orders", 0, 4);
@@ -123,6 +124,7 @@ class ExactlyOnceSqlTest {
                         WHERE topic = 'receipts' AND 'ce_type' = ANY (header_keys) AND value IN ('a', 'flaky', 'rollback', 'b')
                         ORDER BY id
                         """)).containsExactly("key-a a", "key-flaky flaky", "key-rollback rollback", "key-b b");
+        WakeUpListener.assertWakesTheRelay(own, () -> send("orders", 0, "wake"));
     }
 
     @Test

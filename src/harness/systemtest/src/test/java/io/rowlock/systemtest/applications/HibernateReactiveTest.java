@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.WakeUpListener;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RunningCommand;
@@ -96,6 +97,15 @@ class HibernateReactiveTest {
 
         await(ENTRIES, "a", failure, "b");
         await(OUTBOX, "receipts a", "receipts " + failure, "receipts b");
+    }
+
+    @Test
+    void aCommitWakesTheRelay() throws SQLException {
+        WakeUpListener.assertWakesTheRelay(database.owner(), () -> {
+            emptyTables();
+            send("orders", "wake");
+            await(ENTRIES, "wake");
+        });
     }
 
     /** No later statement or record reveals these rollbacks. */

@@ -19,6 +19,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -97,6 +98,31 @@ class OutboxRelayTest {
         assertThat(values("deleted")).containsExactly("new");
         assertThat(database.query("SELECT reason || ': ' || message FROM rowlock.v_outbox_parked"))
                 .containsExactly("OUTCOME_UNKNOWN: The record may have been written, but its topic was deleted");
+    }
+
+    @Test
+    void aSourceReceivesWakeUpsAndKeepsItsSessionUntilTheServerRejectsItsLogin() throws SQLException {
+        OutboxDatabase database = OutboxDatabase.create(postgres.access(), "woken");
+        PostgresAccess owner = database.owner();
+        JdbcOutboxSource source =
+                JdbcOutboxSource.of(new SourceSettings("woken", owner.url(), owner.user(), owner.password(), null));
+        try {
+            Wait.result(source.backlog());
+            Wait.result(source.poll(1, 1));
+            assertThat(source.awaitWakeUp(Duration.ofMillis(1))).isFalse();
+
+            source.reconnect();
+            database.run("NOTIFY rowlock_outbox");
+            assertThat(source.isListening()).isTrue();
+            assertThat(source.awaitWakeUp(Duration.ofMinutes(1))).isTrue();
+
+            OutboxDatabase.run(postgres.access(), "ALTER ROLE woken NOLOGIN");
+            source.reconnect();
+            assertThat(source.isListening()).isFalse();
+            assertThat(source.poll(1, 1)).isCompletedExceptionally();
+        } finally {
+            source.close();
+        }
     }
 
     @Test

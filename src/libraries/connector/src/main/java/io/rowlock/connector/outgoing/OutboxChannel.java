@@ -16,6 +16,7 @@ import io.rowlock.connector.sql.OutboxDatabases;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.ReactiveDatabase.Transaction;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.positions.RelayWakeUps;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
 import io.smallrye.mutiny.Uni;
@@ -24,6 +25,7 @@ import io.vertx.core.Vertx;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import org.eclipse.microprofile.reactive.messaging.Message;
@@ -44,6 +46,7 @@ public final class OutboxChannel {
     private final ChannelTracing tracing;
     private final ChannelMetrics metrics;
     private final Duration closeTimeout;
+    private final RelayWakeUps wakeUps = new RelayWakeUps(new SystemClock()::monotonicNanos);
 
     public OutboxChannel(
             OutboxDatabases databases,
@@ -79,6 +82,9 @@ public final class OutboxChannel {
             throw e;
         }
         database.runtime().afterCompletion(isCommitted -> {
+            if (isCommitted) {
+                wakeUps.onCommitted(() -> database.commitAsync(session -> session.query(RelayWakeUps.NOTIFY)));
+            }
             var unused = (isCommitted
                             ? message.ack()
                             : message.nack(new IllegalStateException(
@@ -122,13 +128,19 @@ public final class OutboxChannel {
                         throw new IllegalStateException(CHAIN_THE_SEND.formatted(name));
                     }
                     return Uni.createFrom()
-                            .completionStage(insert(transaction, message, record))
+                            .completionStage(
+                                    insert(transaction, message, record).thenCompose(rows -> wakeAtCommit(transaction)))
                             .onFailure()
                             .transform(failure -> writeFailure(SqlFailures.of(failure)));
                 })
                 .onFailure()
                 .invoke(transaction::setRollbackOnly)
                 .replaceWithVoid();
+    }
+
+    /** A reactive transaction has no callback for its commit. It is never prepared either, so it can notify by itself. */
+    private CompletionStage<?> wakeAtCommit(Transaction transaction) {
+        return wakeUps.isDue() ? transaction.query(RelayWakeUps.NOTIFY) : CompletableFuture.completedFuture(true);
     }
 
     private @Nullable Transaction reactiveTransaction() {

@@ -7,6 +7,7 @@ import io.vertx.core.Vertx;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.CompletionStage;
 import javax.sql.DataSource;
 
 /** The JDBC datasource of one channel. Thread-safe. */
@@ -54,9 +55,12 @@ public final class JdbcDatabase implements Database {
 
     @Override
     public <T> Uni<T> inOwnTransaction(SqlWork<T> work) {
-        return Uni.createFrom()
-                .completionStage(
-                        () -> vertx.executeBlocking(() -> commit(work), false).toCompletionStage());
+        return Uni.createFrom().completionStage(() -> commitAsync(work));
+    }
+
+    /** Like {@link #inOwnTransaction}, for a caller whose own transaction is ending. A {@code Uni} would propagate that one. */
+    public <T> CompletionStage<T> commitAsync(SqlWork<T> work) {
+        return vertx.executeBlocking(() -> commit(work), false).toCompletionStage();
     }
 
     private <T> T commit(SqlWork<T> work) throws SQLException {

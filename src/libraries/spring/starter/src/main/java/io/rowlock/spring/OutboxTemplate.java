@@ -41,6 +41,7 @@ public final class OutboxTemplate<K, V> {
 
     private final DataSource dataSource;
     private final JdbcTemplate jdbc;
+    private final RelayWakeUp wakeUp;
     private final Serializer<K> keys;
     private final Serializer<V> values;
     private final ObservationRegistry observations;
@@ -67,6 +68,7 @@ public final class OutboxTemplate<K, V> {
             @Nullable KafkaTemplateObservationConvention convention) {
         this.dataSource = dataSource;
         this.jdbc = new JdbcTemplate(dataSource);
+        this.wakeUp = new RelayWakeUp(dataSource);
         this.keys = keys;
         this.values = values;
         this.observations = observations;
@@ -178,6 +180,9 @@ public final class OutboxTemplate<K, V> {
                         () -> new KafkaRecordSenderContext(copy, "outboxTemplate", () -> null),
                         observations)
                 .observe(() -> execute(sql, copy, furtherParameters));
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionSynchronizationManager.registerSynchronization(wakeUp);
+        }
     }
 
     private void execute(String sql, ProducerRecord<K, V> record, String[] furtherParameters) {

@@ -26,6 +26,7 @@ public final class PollHints {
     private final AtomicBoolean slotsChanged = new AtomicBoolean();
     private volatile Renewal renewal = UNKNOWN;
     private volatile boolean notificationsActive;
+    private volatile Runnable outboxListener = () -> {};
 
     /** @param latest null if the renewal failed or brought no hints */
     public void onRenewal(@Nullable Renewal latest) {
@@ -34,6 +35,15 @@ public final class PollHints {
 
     public void onSlotNotification() {
         slotsChanged.set(true);
+    }
+
+    /** Sets what runs when an application announces a commit to the cluster's outbox. It must not block. */
+    public void setOutboxListener(Runnable listener) {
+        outboxListener = listener;
+    }
+
+    public void onOutboxNotification() {
+        outboxListener.run();
     }
 
     /** Sets whether every change causes a notification. Changes before this call may have been missed. */

@@ -98,8 +98,18 @@ public interface OutboxSource {
     /** The sinks of the same database. Another thread uses them. */
     SinkStore sinks();
 
-    /** Replaces the connection that the source keeps between calls, if it has one. Closes it if the server is shutting down. */
+    /** Checks the connection that the source keeps between calls, if it has one. Closes it if the server is shutting down. */
     default void reconnect() {}
+
+    /** Whether {@link #awaitWakeUp} can be called. That needs a poll on the current connection. */
+    default boolean isListening() {
+        return false;
+    }
+
+    /** Blocks until an application announces a commit, or for that time. Returns whether the relay should poll. */
+    default boolean awaitWakeUp(Duration limit) {
+        return false;
+    }
 
     /** Fails the current call and all later ones, also those of {@link #sinks}. Any thread. */
     void close();

@@ -6,12 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.spring.OutboxTemplate;
 import io.rowlock.testkit.tier.SafetyTier;
+import io.rowlock.testkit.wait.Wait;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
+import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
+import org.postgresql.PGConnection;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.dao.DataAccessException;
@@ -58,6 +64,19 @@ class OutboxTemplateTest {
         assertThat(records).extracting(ConsumerRecord::value).containsExactly(null, "last");
         assertThat(records.get(0).headers().toArray())
                 .isEqualTo(tombstone.headers().toArray());
+    }
+
+    @Test
+    void aCommitWakesTheRelay(@Autowired DataSource dataSource) throws SQLException {
+        try (Connection connection = dataSource.getConnection();
+                Statement statement = connection.createStatement()) {
+            statement.execute("LISTEN rowlock_outbox");
+            Wait.until("the template wakes the relay", () -> {
+                transactions.executeWithoutResult(status -> outbox.send("wake-ups", "record"));
+                return connection.unwrap(PGConnection.class).getNotifications(1_000).length > 0;
+            });
+            statement.execute("UNLISTEN rowlock_outbox");
+        }
     }
 
     @Test
