@@ -8,6 +8,7 @@ import io.rowlock.testkit.tier.LongTier;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -89,6 +90,32 @@ class ArchiveTest {
             terminal.run(
                     "mkdir -p old/bin && cp /bin/true old/bin/java && echo 'JAVA_VERSION=\"1.8.0_402\"' > old/release");
             assertThat(terminal.run("JAVA_HOME=old rowlock || echo exit $?")).contains("is Java 8", "exit 2");
+        }
+    }
+
+    @Test
+    @LongTier
+    void theLauncherKeepsClassDataAndWorksWithoutIt() throws Exception {
+        try (UnpackedArchive archive = UnpackedArchive.in(userHome())) {
+            Terminal terminal = terminal(archive);
+            archive.startNode("~/" + UnpackedArchive.NAME + "/bin/rowlock");
+            String listed = terminal.run("rowlock topic create orders > /dev/null && rowlock topic list");
+            assertThat(terminal.run("JAVA_OPTS=-Xlog:class+load rowlock topic list"))
+                    .containsPattern("TopicCommand source: shared objects file");
+
+            Path classData;
+            try (Stream<Path> files = Files.list(archive.home().resolve("cache"))) {
+                classData = files.findFirst().orElseThrow();
+            }
+            byte[] damaged = Files.readAllBytes(classData);
+            Arrays.fill(damaged, damaged.length / 4, damaged.length / 2, (byte) 0);
+            Files.delete(classData);
+            Files.write(classData, damaged);
+            assertThat(terminal.run("rowlock topic list")).isEqualTo(listed);
+            assertThat(terminal.run("CACHE_DIRECTORY=/dev/null rowlock topic list"))
+                    .isEqualTo(listed);
+            assertThat(terminal.run("CACHE_DIRECTORY=other JAVA_OPTS=-Xshare:off rowlock topic list"))
+                    .isEqualTo(listed);
         }
     }
 
