@@ -1,6 +1,5 @@
 package io.rowlock.bench;
 
-import io.rowlock.bench.release.ReleaseBenchmark;
 import io.rowlock.bench.bucket.BucketBenchmark;
 import io.rowlock.bench.bucket.TopicRestoreBenchmark;
 import io.rowlock.bench.cli.UsageException;
@@ -18,6 +17,7 @@ import io.rowlock.bench.outbox.OutboxBenchmark;
 import io.rowlock.bench.outbox.ScheduleBenchmark;
 import io.rowlock.bench.outbox.TableBenchmark;
 import io.rowlock.bench.queue.QueueBenchmark;
+import io.rowlock.bench.release.ReleaseBenchmark;
 import io.rowlock.bench.report.ResultsPage;
 import io.rowlock.bench.retained.BackgroundBenchmark;
 import io.rowlock.bench.retained.TerabytesBenchmark;

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -193,10 +194,12 @@ public record BenchTarget(
         return started(RowlockProcess.in(freshHome(caseName + "-rowlock"), LaunchMode.SAME_HEAP.heap(), settings));
     }
 
-    public static BenchTarget rowlock(String caseName, Build build, Map<String, String> settings) {
+    public static BenchTarget rowlock(
+            String caseName, Build build, Map<String, String> settings, Consumer<ServerProcess> setUp) {
         RowlockProcess node =
                 RowlockProcess.in(freshHome(caseName + "-" + build.id()), LaunchMode.SAME_HEAP.heap(), settings);
         node.useJar(build.node());
+        setUp.accept(node);
         return started(node);
     }
 

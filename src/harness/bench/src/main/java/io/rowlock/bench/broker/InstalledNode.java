@@ -1,8 +1,5 @@
 package io.rowlock.bench.broker;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.stream.Stream;
 import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.ImageFiles;
 import io.rowlock.systemtest.process.ImageJava;
@@ -10,11 +7,14 @@ import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.port.FreePorts;
 import io.rowlock.testkit.project.ProjectLayout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs a node from the jar, the archive, a native executable or the image's files, with a PostgreSQL that is already running. */
 public final class InstalledNode extends ServerProcess {
@@ -26,7 +26,11 @@ public final class InstalledNode extends ServerProcess {
 
     /** The node's settings go between {@code program} and {@code entryPoint}. */
     private InstalledNode(
-            Path home, Supplier<List<String>> program, String settingPrefix, List<String> entryPoint, PostgresAccess postgres) {
+            Path home,
+            Supplier<List<String>> program,
+            String settingPrefix,
+            List<String> entryPoint,
+            PostgresAccess postgres) {
         super(home);
         this.program = program;
         this.settingPrefix = settingPrefix;
@@ -38,7 +42,8 @@ public final class InstalledNode extends ServerProcess {
     public static InstalledNode jar(Path home, PostgresAccess postgres) {
         return new InstalledNode(
                 home,
-                () -> List.of(java()), "-D",
+                () -> List.of(java()),
+                "-D",
                 List.of("-jar", ProjectLayout.nodeJar().toString()),
                 postgres);
     }
@@ -46,12 +51,8 @@ public final class InstalledNode extends ServerProcess {
     /** Installs a build as its archive does, and runs it with the launcher on the current Java. */
     public static InstalledNode archive(Path home, Build build, PostgresAccess postgres) {
         Path launcher = home.resolve("archive/bin/rowlock");
-        List<String> program = List.of(
-                "env",
-                "JAVA_HOME=" + System.getProperty("java.home"),
-                "XDG_CACHE_HOME=" + home.resolve("cache"),
-                "sh",
-                launcher.toString());
+        List<String> program =
+                List.of("env", "JAVA_HOME=" + System.getProperty("java.home"), "sh", launcher.toString());
         try {
             Files.createDirectories(launcher.resolveSibling(""));
             Files.writeString(launcher, build.launcher().get());
@@ -63,7 +64,8 @@ public final class InstalledNode extends ServerProcess {
     }
 
     public static InstalledNode nativeExecutable(Path home, Path executable, PostgresAccess postgres) {
-        return new InstalledNode(home, () -> List.of(executable.toAbsolutePath().toString()), "-D", List.of(), postgres);
+        return new InstalledNode(
+                home, () -> List.of(executable.toAbsolutePath().toString()), "-D", List.of(), postgres);
     }
 
     /**
@@ -98,15 +100,15 @@ public final class InstalledNode extends ServerProcess {
     protected List<String> command() {
         List<String> command = new ArrayList<>(program.get());
         Stream.of(
-                "rowlock.data-dir=" + dataDirectory(),
-                "rowlock.listeners.client.port=" + ports.get(0),
-                "rowlock.listeners.peer.port=" + ports.get(1),
-                "quarkus.http.host=127.0.0.1",
-                "quarkus.http.port=" + ports.get(2),
-                "quarkus.datasource.jdbc.url=" + postgres.url(),
-                "quarkus.datasource.username=" + postgres.user(),
-                "quarkus.datasource.password=" + postgres.password())
-.forEach(setting -> command.add(settingPrefix + setting));
+                        "rowlock.data-dir=" + dataDirectory(),
+                        "rowlock.listeners.client.port=" + ports.get(0),
+                        "rowlock.listeners.peer.port=" + ports.get(1),
+                        "quarkus.http.host=127.0.0.1",
+                        "quarkus.http.port=" + ports.get(2),
+                        "quarkus.datasource.jdbc.url=" + postgres.url(),
+                        "quarkus.datasource.username=" + postgres.user(),
+                        "quarkus.datasource.password=" + postgres.password())
+                .forEach(setting -> command.add(settingPrefix + setting));
         command.addAll(entryPoint);
         return command;
     }

@@ -17,7 +17,7 @@ record BackupMetrics(List<RowlockProcess> nodes) {
     void awaitBackup() {
         long begin = System.nanoTime();
         Wait.await("the backup is complete")
-                .pollInterval(Duration.ofMillis(250))
+                .pollInterval(Duration.ofMillis(750))
                 .until(() -> {
                     double waited = (System.nanoTime() - begin) / 1e9;
                     return sum(nodes.get(0), "rowlock_backup_age_seconds") < waited;

@@ -1,7 +1,5 @@
 package io.rowlock.bench.bucket;
 
-import org.HdrHistogram.Histogram;
-import java.util.stream.Stream;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.cli.NumberOptions;
@@ -19,6 +17,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.admin.Admin;
 
 /** Compares nodes with and without a bucket on a local S3 server. */

@@ -7,8 +7,11 @@ import io.rowlock.bench.client.StockProducer;
 import io.rowlock.bench.comparison.Contender;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.ServerProcess;
+import io.rowlock.testkit.s3.MinioServer;
+import io.rowlock.testkit.s3.S3Server;
 import io.rowlock.testkit.s3.SeaweedServer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,29 +29,27 @@ public final class BucketContenders implements AutoCloseable {
 
     private final Path home = BenchTarget.freshHome("release-bucket");
     private final List<Build> builds;
-    private final List<BenchTarget> withoutBucket;
-    private final List<BenchTarget> withBucket = new ArrayList<>();
-    private final SeaweedServer server;
+    private final List<BenchTarget> nodes = new ArrayList<>();
+    private final S3Server server;
 
-    /** @param withoutBucket a running node of each build */
-    public BucketContenders(List<Build> builds, List<BenchTarget> withoutBucket) throws IOException {
+    /** @param confirmsCrc whether to use MinIO, which confirms a CRC32C, instead of SeaweedFS, which checks only an MD5 */
+    public BucketContenders(List<Build> builds, boolean confirmsCrc) throws IOException {
         this.builds = builds;
-        this.withoutBucket = withoutBucket;
-        this.server = SeaweedServer.start(home);
+        if (confirmsCrc) {
+            Files.createDirectories(home.resolve("data").resolve(S3Server.BUCKET));
+        }
+        this.server = confirmsCrc ? MinioServer.start(home) : SeaweedServer.start(home);
     }
 
-    /** Starts the nodes that have a bucket. */
+    /** Starts the nodes. */
     public List<Contender> contenders() {
         List<Contender> contenders = new ArrayList<>();
         for (Build build : builds) {
             Map<String, String> settings = new HashMap<>(server.nodeSettings());
             settings.put("rowlock.object-storage.url", server.url() + "/" + build.id());
             settings.put("rowlock.object-storage.backup-interval", "3s");
-            BenchTarget without = withoutBucket.get(withBucket.size());
-            BenchTarget with = BenchTarget.rowlock("release-bucket", build, settings);
-            withBucket.add(with);
-            with.createTopic(TOPIC, 12);
-            without.createTopic(TOPIC, 12);
+            BenchTarget without = start("release-without-bucket", build, Map.of());
+            BenchTarget with = start("release-with-bucket", build, settings);
             BackupMetrics metrics = new BackupMetrics(List.of((RowlockProcess) with.server()));
             contenders.add(Contender.of(with, () -> {
                 double alone = cpuSecondsPerGb(without, () -> {});
@@ -57,6 +58,13 @@ public final class BucketContenders implements AutoCloseable {
             }));
         }
         return contenders;
+    }
+
+    private BenchTarget start(String name, Build build, Map<String, String> settings) {
+        BenchTarget node = BenchTarget.rowlock(name, build, settings, process -> {});
+        nodes.add(node);
+        node.createTopic(TOPIC, 12);
+        return node;
     }
 
     /** @param awaitUpload returns once the bucket, if there is one, has all records */
@@ -76,7 +84,7 @@ public final class BucketContenders implements AutoCloseable {
 
     @Override
     public void close() {
-        withBucket.forEach(BenchTarget::close);
+        nodes.forEach(BenchTarget::close);
         server.close();
         ServerProcess.deleteTree(home);
     }

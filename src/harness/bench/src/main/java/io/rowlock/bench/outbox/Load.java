@@ -89,7 +89,8 @@ final class Load implements AutoCloseable {
                 .mapToLong(i -> arrived[i] - committed[i / size])
                 .sorted()
                 .toArray();
-        return new Result(records, records / seconds, latencies[(int) (records * 0.99)] / 1e6, latencies[records / 2] / 1e6);
+        return new Result(
+                records, records / seconds, latencies[(int) (records * 0.99)] / 1e6, latencies[records / 2] / 1e6);
     }
 
     /** Returns each record's time of arrival. */

@@ -1,5 +1,7 @@
 package io.rowlock.bench.outbox;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.comparison.SideBySide;
 import io.rowlock.systemtest.process.RunningCommand;
@@ -18,8 +20,6 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
-
-import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /** The running Quarkus service of one pipeline, a stock producer of its payments, and a stock consumer that receives each receipt once. */
 final class Service implements AutoCloseable {
@@ -99,7 +99,8 @@ final class Service implements AutoCloseable {
 
     /** Books one payment after a time without any, and returns the milliseconds from the end of the method to its receipt. */
     double latencyAfter(Duration quiet) {
-        SideBySide.sleep(Math.max(0, quiet.minusNanos(System.nanoTime() - lastReceiptNanos).toMillis()));
+        SideBySide.sleep(Math.max(
+                0, quiet.minusNanos(System.nanoTime() - lastReceiptNanos).toMillis()));
         // A consumer that has not polled for a while has no fetch waiting in the broker.
         if (!consumer.poll(Duration.ofMillis(100)).isEmpty()) {
             throw new IllegalStateException(pipeline.name() + " delivered a receipt without a payment");

@@ -51,7 +51,11 @@ public final class SqlContenders implements AutoCloseable {
             for (int i = 0; i < builds.size(); i++) {
                 start(pipelines().get(i), builds.get(i).service().get(), "incoming.kafka-payments");
             }
-            start(pipelines().get(builds.size()), builds.get(0).service().get(), "incoming.payments", "outgoing.receipts");
+            start(
+                    pipelines().get(builds.size()),
+                    builds.get(0).service().get(),
+                    "incoming.payments",
+                    "outgoing.receipts");
             services.values().forEach(service -> service.book(1));
         }
         return services;

@@ -1,8 +1,7 @@
 package io.rowlock.bench.outbox;
 
-import io.rowlock.bench.broker.Build;
-import java.util.stream.Stream;
 import io.rowlock.bench.broker.BenchTarget;
+import io.rowlock.bench.broker.Build;
 import io.rowlock.bench.broker.LaunchMode;
 import io.rowlock.bench.measure.CpuTime;
 import io.rowlock.systemtest.process.DebeziumPlugin;
@@ -24,6 +23,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Starts one PostgreSQL and the pipelines on it, and stops them all. */
 final class Testbed implements AutoCloseable {

@@ -2,27 +2,29 @@ package io.rowlock.bench.release;
 
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.broker.Build;
-import io.rowlock.bench.bucket.BucketContenders;
 import io.rowlock.bench.comparison.CaseRunner;
 import io.rowlock.bench.comparison.Contender;
 import io.rowlock.bench.comparison.Load;
 import io.rowlock.bench.comparison.LoadComparison;
+import io.rowlock.bench.machine.LimitedDisk;
 import io.rowlock.bench.retained.Replay;
 import io.rowlock.bench.service.CommittingGroups;
 import io.rowlock.bench.workload.BenchCase;
+import io.rowlock.bench.workload.WarmClientWorkload;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** The work of stock clients on one broker. All kinds share the brokers, because warming up takes longer than measuring. */
 final class BrokerWork implements AutoCloseable {
     private static final Set<Work> WITH_KAFKA = Set.of(Work.ASSIGN, Work.SUBSCRIBE, Work.CONSUME, Work.PRODUCE);
     private static final int GROUPS = 8;
-    private static final int RUNS = 5;
+    private static final int RUNS = 3;
     private static final double SCALE = 0.5;
 
     private final Turns turns;
@@ -36,11 +38,12 @@ final class BrokerWork implements AutoCloseable {
 
     static void measure(Set<Work> selected, List<Build> builds, Turns turns) throws IOException {
         boolean needsKafka = !Collections.disjoint(selected, WITH_KAFKA);
-        if (!needsKafka && Collections.disjoint(selected, Set.of(Work.REPLAY, Work.BUCKET))) {
+        if (!needsKafka && !selected.contains(Work.REPLAY)) {
             return;
         }
+        LimitedDisk disk = new LimitedDisk();
         try (BrokerWork work = new BrokerWork(turns)) {
-            builds.forEach(build -> work.brokers.add(BenchTarget.rowlock("release", build, Map.of())));
+            builds.forEach(build -> work.brokers.add(BenchTarget.rowlock("release", build, Map.of(), disk::applyTo)));
             List<BenchTarget> nodes = List.copyOf(work.brokers);
             if (needsKafka) {
                 work.brokers.add(BenchTarget.kafka("release"));
@@ -52,19 +55,13 @@ final class BrokerWork implements AutoCloseable {
                 work.compareCase(Work.CONSUME, BenchCase.named("defaults-consume"), 3);
             }
             if (selected.contains(Work.SUBSCRIBE)) {
-                work.compareCommits(Work.SUBSCRIBE, target -> CommittingGroups.subscribing(target, GROUPS), 10);
+                work.compareCommits(Work.SUBSCRIBE, target -> CommittingGroups.subscribing(target, GROUPS), 8);
             }
             if (selected.contains(Work.ASSIGN)) {
                 work.compareCommits(Work.ASSIGN, target -> CommittingGroups.assigning(target, GROUPS), 3);
             }
             if (selected.contains(Work.REPLAY)) {
-                work.compareReplay(nodes);
-            }
-            if (selected.contains(Work.BUCKET)) {
-                try (BucketContenders buckets = new BucketContenders(builds, nodes)) {
-                    String title = "produce 1 KiB to 12 partitions, with and without a bucket";
-                    turns.compare(Work.BUCKET, title, BucketContenders.MEASURES, buckets.contenders(), 2, 3);
-                }
+                work.compareReplay(nodes, disk);
             }
         }
     }
@@ -94,13 +91,37 @@ final class BrokerWork implements AutoCloseable {
         }
     }
 
-    private void compareReplay(List<BenchTarget> nodes) {
+    private void compareReplay(List<BenchTarget> nodes, LimitedDisk disk) {
         List<Replay> replays = nodes.stream().map(Replay::new).toList();
-        List<Contender> contenders = replays.stream()
-                .map(replay -> Contender.of(replay.target(), replay::measure))
-                .toList();
-        turns.compare(Work.REPLAY, "5,000 records/s of 1 KiB, and a replay", Replay.MEASURES, contenders, 1, RUNS);
+        String title = "5,000 records/s of 1 KiB";
+        turns.compare(
+                Work.REPLAY,
+                title,
+                List.of(WarmClientWorkload.P99),
+                each(replays, replay -> () -> new double[] {replay.p99()}),
+                1,
+                3);
+        turns.compare(
+                Work.REPLAY,
+                title + " during a replay",
+                Replay.MEASURES,
+                each(replays, replay -> replay::measure),
+                0,
+                3);
+        turns.compare(
+                Work.REPLAY,
+                "the same on a disk of " + LimitedDisk.MEGABYTES_PER_SECOND + " MB/s",
+                Replay.MEASURES,
+                each(replays, replay -> () -> disk.during(replay::measure)),
+                0,
+                3);
         replays.forEach(Replay::deleteTopics);
+    }
+
+    private static List<Contender> each(List<Replay> replays, Function<Replay, Callable<double[]>> run) {
+        return replays.stream()
+                .map(replay -> Contender.of(replay.target(), run.apply(replay)))
+                .toList();
     }
 
     @Override

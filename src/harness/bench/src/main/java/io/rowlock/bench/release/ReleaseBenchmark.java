@@ -1,6 +1,7 @@
 package io.rowlock.bench.release;
 
 import io.rowlock.bench.broker.Build;
+import io.rowlock.bench.bucket.BucketContenders;
 import io.rowlock.bench.machine.WarmMemory;
 import io.rowlock.bench.outbox.SqlContenders;
 import io.rowlock.bench.report.ResultsPage;
@@ -20,12 +21,13 @@ public final class ReleaseBenchmark {
     public static final String USAGE = """
             release [work]... compares this build with the previous release and with Kafka, in about 20 minutes.
                               The default is all of %s
+              --minio         uses MinIO for the bucket, instead of SeaweedFS
               --no-previous   leaves out the previous release
               --profile       prints this build's CPU profiles for each kind of work
             """.formatted(List.of(Work.values()));
 
     /** Covers the heaps, and the page cache of a run. */
-    private static final long WARM_MEBIBYTES = 6_144;
+    private static final long WARM_MEBIBYTES = 5_120;
 
     private final Set<Work> selected;
     private final List<Build> builds;
@@ -40,6 +42,7 @@ public final class ReleaseBenchmark {
     public static void run(String... arguments) throws IOException {
         List<String> names = new ArrayList<>(List.of(arguments));
         boolean profiles = names.remove("--profile");
+        boolean confirmsCrc = names.remove("--minio");
         boolean withPrevious = !names.remove("--no-previous");
         Set<Work> selected = names.isEmpty()
                 ? EnumSet.allOf(Work.class)
@@ -50,6 +53,7 @@ public final class ReleaseBenchmark {
                 profiles);
         try (WarmMemory memory = WarmMemory.of(WARM_MEBIBYTES)) {
             BrokerWork.measure(selected, benchmark.builds, benchmark.turns);
+            benchmark.measureBucket(confirmsCrc);
             benchmark.measureSql();
             benchmark.measureStart();
         } catch (SQLException e) {
@@ -59,13 +63,22 @@ public final class ReleaseBenchmark {
         }
     }
 
+    private void measureBucket(boolean confirmsCrc) throws IOException {
+        if (selected.contains(Work.BUCKET)) {
+            try (BucketContenders buckets = new BucketContenders(builds, confirmsCrc)) {
+                String title = "1 KiB to 12 partitions, and a bucket";
+                turns.compare(Work.BUCKET, title, BucketContenders.MEASURES, buckets.contenders(), 1, 3);
+            }
+        }
+    }
+
     private void measureSql() throws IOException, SQLException {
         if (Collections.disjoint(selected, Set.of(Work.SERVICE, Work.RELAY, Work.QUIET))) {
             return;
         }
         try (SqlContenders sql = new SqlContenders(builds)) {
             if (selected.contains(Work.SERVICE)) {
-                turns.compare(Work.SERVICE, ResultsPage.SERVICE, SqlContenders.SERVICE_MEASURES, sql.services(), 7, 5);
+                turns.compare(Work.SERVICE, ResultsPage.SERVICE, SqlContenders.SERVICE_MEASURES, sql.services(), 6, 3);
             }
             if (selected.contains(Work.RELAY)) {
                 String title = "from a SQL commit to the consumer, at 1,000 records/s";
@@ -73,7 +86,7 @@ public final class ReleaseBenchmark {
             }
             if (selected.contains(Work.QUIET)) {
                 String title = "from the service to the consumer, after a quiet minute";
-                turns.compare(Work.QUIET, title, SqlContenders.QUIET_MEASURES, sql.quietServices(), 0, 3);
+                turns.compare(Work.QUIET, title, SqlContenders.QUIET_MEASURES, sql.quietServices(), 0, 2);
             }
         }
     }

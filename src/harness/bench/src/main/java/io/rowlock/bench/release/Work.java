@@ -22,8 +22,8 @@ enum Work {
         return Arrays.stream(values())
                 .filter(each -> each.toString().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new UsageException(
-                        "release takes any of " + Arrays.toString(values()) + ", not " + name));
+                .orElseThrow(() ->
+                        new UsageException("release takes any of " + Arrays.toString(values()) + ", not " + name));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.rowlock.bench.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.rowlock.bench.cli.UsageException;
+import io.rowlock.bench.workload.BenchCase;
 import io.rowlock.testkit.docs.GeneratedParts;
 import io.rowlock.testkit.project.ProjectLayout;
 import java.io.ByteArrayOutputStream;
@@ -50,9 +51,28 @@ public final class ResultsPage {
             files.put(PLOTS.resolve("defaults.svg"), RatioPlot.svg(quick.figures()));
             defaults = "![%s](benchmarks/defaults.svg)\n\n%s".formatted(RatioPlot.TITLE, defaults);
         }
-        files.put(README, new GeneratedParts(README).with(Map.of("headline", quick.headline())));
-        files.put(PAGE, new GeneratedParts(PAGE).with("defaults", defaults));
+        GeneratedParts page = new GeneratedParts(PAGE);
+        String headline = quick.headline()
+                + "| %s, against Kafka with Debezium | records per second | higher | %s | %s |\n"
+                        .formatted(
+                                SERVICE,
+                                median(page, SERVICE + " | records", 3),
+                                median(page, SERVICE + " | records", 4))
+                + "| failover after `kill -9` of 1 of 3 nodes | until records are acknowledged, ms | lower | %s | %s |\n"
+                        .formatted(median(page, "Rowlock, kill -9", 5), median(page, "Apache Kafka, kill -9", 5));
+        files.put(README, new GeneratedParts(README).with(Map.of("headline", headline)));
+        files.put(PAGE, page.with("defaults", defaults));
         return files;
+    }
+
+    /** Returns a cell without its spread, from the page's first row that begins with {@code start}. Columns count from 1. */
+    private static String median(GeneratedParts page, String start, int column) {
+        String row = page.text()
+                .lines()
+                .filter(line -> line.startsWith("| " + start))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(PAGE + " has no row for " + start));
+        return row.split("\\|", -1)[column].strip().split(" ", -1)[0];
     }
 
     /** Runs a benchmark, and writes the table that it prints to the page's part of the same name. */
@@ -72,9 +92,12 @@ public final class ResultsPage {
         String table = printed.toString(UTF_8)
                 .lines()
                 .filter(line -> line.startsWith("|"))
+                // The page's first table has those cases.
+                .filter(line -> BenchCase.QUICK.stream().noneMatch(each -> line.startsWith("| `" + each.name() + "`")))
                 .collect(Collectors.joining("\n", "", "\n"));
         GeneratedParts page = new GeneratedParts(PAGE);
         page.write(page.with(name, table));
+        write(FinishedRuns.in(RUNS));
     }
 
     /** Prints its results as a Markdown table. */

@@ -1,18 +1,12 @@
 package io.rowlock.bench.retained;
 
 import io.rowlock.bench.broker.BenchTarget;
-import io.rowlock.bench.client.ConsumeAll;
-import io.rowlock.bench.client.OpenLoop;
-import io.rowlock.bench.client.StockProducer;
-import io.rowlock.bench.measure.PageCache;
 import io.rowlock.bench.report.Spread;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.testkit.docs.MarkdownTable;
 import io.rowlock.testkit.wait.Wait;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 

@@ -17,8 +17,7 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 /** A broker with 1 GB of old records, and a topic whose newest records a consumer follows. */
 public final class Replay {
 
-    public static final List<String> MEASURES =
-            List.of("end-to-end p99 alone, ms", "end-to-end p99 during the replay, ms", "the replay, MB/s");
+    public static final List<String> MEASURES = List.of("end-to-end p99, ms", "the replay, MB/s");
 
     private static final int OLD_RECORDS = 1_000_000;
     private static final int RATE = 5_000;
@@ -34,16 +33,15 @@ public final class Replay {
         try (StockProducer producer = new StockProducer(target.bootstrap(), OLD.topic())) {
             producer.send(OLD_RECORDS, OpenLoop.RECORD_BYTES);
         }
+        target.syncFileSystem();
     }
 
     public BenchTarget target() {
         return target;
     }
 
-    /** Returns the {@link #MEASURES}. */
+    /** Returns the {@link #MEASURES} during a replay. */
     public double[] measure() {
-        target.syncFileSystem();
-        double alone = p99();
         AtomicBoolean measured = new AtomicBoolean();
         CompletableFuture<Double> replay = CompletableFuture.supplyAsync(() -> replayUntil(measured));
         double during;
@@ -52,11 +50,11 @@ public final class Replay {
         } finally {
             measured.set(true);
         }
-        return new double[] {alone, during, replay.join()};
+        return new double[] {during, replay.join()};
     }
 
     /** The tail's end-to-end p99 in milliseconds. */
-    double p99() {
+    public double p99() {
         return OpenLoop.latencies(target.bootstrap(), TAIL, RATE, RATE, 4 * RATE, 1)
                         .getValueAtPercentile(99)
                 / 1e6;

@@ -1,8 +1,5 @@
 package io.rowlock.bench.service;
 
-import java.util.function.BiConsumer;
-import java.util.stream.IntStream;
-import org.apache.kafka.common.TopicPartition;
 import io.rowlock.bench.broker.BenchTarget;
 import io.rowlock.bench.client.Parallel;
 import io.rowlock.bench.client.StockProducer;
@@ -11,8 +8,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Groups of one stock consumer, which polls one record and calls {@code commitSync()}. That commits all its partitions. */
