@@ -183,10 +183,10 @@ final class Connections {
                 .get(0);
     }
 
-    /** Subscribes a dedicated connection to the applications' wake-ups, unless it leads to a pooler. */
-    void listen(Connection connection) throws SQLException {
+    /** Subscribes a dedicated connection to the applications' wake-ups, or ends that. It has no effect behind a pooler. */
+    void setListening(Connection connection, boolean wanted) throws SQLException {
         if (direct != null) {
-            direct.listen(connection);
+            direct.setListening(connection, wanted);
         }
     }
 
@@ -194,7 +194,7 @@ final class Connections {
         return current != null && direct != null && direct.isListening();
     }
 
-    /** Returns whether a notification has arrived in that time. Also true if the connection has failed, so that a call reports it. */
+    /** Returns whether a notification has arrived in that time. Also true if the connection has failed, so that the next call opens a new one. */
     boolean awaitNotification(Duration limit) {
         Connection connection = current;
         try {
@@ -221,7 +221,7 @@ final class Connections {
             current = fresh;
             DirectSession before = direct;
             direct = DirectSession.of(fresh);
-            if (before != null && before.mayOutlast(direct)) {
+            if (before != null && before.passCheck(direct)) {
                 direct = before;
                 current = old;
                 old = fresh;

@@ -38,13 +38,15 @@ final class DirectSession {
             if (!row.next() || row.getInt(1) != driver.getBackendPID()) {
                 return new DirectSession(null);
             }
-            driver.setPrepareThreshold(1);
+            if (!connection.getMetaData().getURL().contains("prepareThreshold=")) {
+                driver.setPrepareThreshold(1);
+            }
             return new DirectSession(row.getString(2));
         }
     }
 
-    /** Whether to keep this session instead of a new one. */
-    boolean mayOutlast(DirectSession fresh) {
+    /** Counts a check, and returns whether to keep this session instead of the new one. */
+    boolean passCheck(DirectSession fresh) {
         return server != null && server.equals(fresh.server) && ++checks < CHECKS_MAX;
     }
 
@@ -52,14 +54,18 @@ final class DirectSession {
         return listening;
     }
 
-    /** Call it before each poll. */
-    void listen(Connection connection) throws SQLException {
-        if (server != null && !listening) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("LISTEN rowlock_outbox");
-            }
-            listening = true;
+    /** Starts or ends the subscription, and drops the notifications that the driver has collected. */
+    void setListening(Connection connection, boolean wanted) throws SQLException {
+        if (server == null) {
+            return;
         }
+        if (wanted != listening) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute((wanted ? "LISTEN" : "UNLISTEN") + " rowlock_outbox");
+            }
+            listening = wanted;
+        }
+        connection.unwrap(PGConnection.class).getNotifications();
     }
 
     static boolean awaitNotification(Connection connection, Duration limit) throws SQLException {

@@ -129,15 +129,18 @@ public final class JdbcOutboxSource implements OutboxSource {
         live = new LiveRows();
         canPoll = false;
         hasCursor = false;
-        return connections.call(connection -> query(
-                        connection,
-                        "SELECT rowlock.outbox_claim(?, ?, ?, ?)",
-                        row -> row.getBoolean(1),
-                        clusterId,
-                        nodeId,
-                        token,
-                        lease.toMillis())
-                .get(0));
+        return connections.call(connection -> {
+            connections.setListening(connection, false);
+            return query(
+                            connection,
+                            "SELECT rowlock.outbox_claim(?, ?, ?, ?)",
+                            row -> row.getBoolean(1),
+                            clusterId,
+                            nodeId,
+                            token,
+                            lease.toMillis())
+                    .get(0);
+        });
     }
 
     @Override
@@ -182,7 +185,8 @@ public final class JdbcOutboxSource implements OutboxSource {
         Object[] parameters =
                 hasCursor ? new Object[] {hasSinks, live.cursor, rowsMax, bytesMax} : new Object[] {rowsMax, bytesMax};
         return connections.call(connection -> {
-            connections.listen(connection);
+            // This poll covers the earlier notifications.
+            connections.setListening(connection, true);
             return query(connection, hasCursor ? POLL_FROM : POLL, this::onPolled, parameters)
                     .get(0);
         });

@@ -57,7 +57,7 @@ public record SourceSettings(
 
     /**
      * Opens a connection to the primary, with timeouts. The driver sends no {@code SET} and prepares no named statement, because a
-     * pooler may share the session. Parameters in the URL override these properties.
+     * pooler may share the session. {@link DirectSession} lifts the latter without a pooler. Parameters in the URL override these properties.
      */
     public Connection connect() throws SQLException {
         Properties properties = new Properties();

@@ -164,7 +164,7 @@ public final class LogView implements RetentionPolicy.Segments {
     }
 
     /** Like {@link #verifyReadsBelow}, also for the records that a fetch has just verified. Call it if they may be damaged. */
-    public void distrustBelow(long offset) {
+    public void verifyAgainBelow(long offset) {
         verifyReadsBelow(offset);
         for (int i = 0; i < segmentCount() && segmentBaseOffset(i) < offset; i++) {
             segmentFile(i).verified().clear();

@@ -100,6 +100,11 @@ record VerifiedRead(
 
     /** Verifies the records of a copy, and keeps their bytes, so that they are read once. */
     private boolean load(FileRecords records, int segment, int from) throws IOException {
+        if (records.sizeInBytes() > read.maxBytes()) {
+            // The size is that of one batch, whose length may be damaged.
+            return verify(
+                    new VerifiedBatches(view, segment, from, records.sizeInBytes()), from + records.sizeInBytes());
+        }
         byte[] bytes = new byte[Math.max(RecordBatch.HEADER_BYTES, records.sizeInBytes())];
         VerifiedBatches batches = new VerifiedBatches(view, segment, from, bytes);
         boolean intact = verify(batches, from + records.sizeInBytes());

@@ -49,7 +49,8 @@ DECLARE
     encoded bigint;
     bytes_max bigint := nullif(current_setting('rowlock.max_record_bytes', true), '')::bigint;
     -- The default is that of max.message.bytes. A limit on the content replaces this one.
-    encoded_max bigint := coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588);
+    encoded_max bigint := CASE WHEN bytes_max IS NULL
+        THEN coalesce(nullif(current_setting('rowlock.max_batch_bytes', true), '')::bigint, 1048588) END;
 BEGIN
     -- Trimming the valid bytes is cheaper than a regular expression.
     IF topic IS NULL OR octet_length(topic) > 249 OR topic IN ('', '.', '..')
@@ -88,7 +89,7 @@ BEGIN
         IF bytes > least(bytes_max, 8388608) THEN
             RAISE EXCEPTION 'The record for topic "%" has % bytes, but the limit is %', topic, bytes, least(bytes_max, 8388608)
                 USING ERRCODE = 'program_limit_exceeded';
-        ELSIF bytes_max IS NULL AND encoded > encoded_max THEN
+        ELSIF encoded > encoded_max THEN
             RAISE EXCEPTION 'The record for topic "%" needs a batch of % bytes, but the limit is %', topic, encoded, encoded_max
                 USING ERRCODE = 'program_limit_exceeded',
                     HINT = 'Raise the topic''s max.message.bytes, and SET rowlock.max_batch_bytes to the same value.';

@@ -24,7 +24,8 @@ import org.postgresql.PGConnection;
  * each time, although most have not moved. Thread-safe, if the writes of one group do not overlap.
  *
  * <p>The commit of a non-member also resets a position, which {@code rowlock.consume} may have created since the last write. So the
- * statement looks for positions of the groups, and all offsets are written if it finds one.
+ * statement looks for positions of the groups, and all offsets are written if it finds one. A position whose first
+ * transaction is still open stays unseen, and the repeated reset then counts as having come before that transaction.
  *
  * <p>Only the holder of a slot's epoch changes a group's offsets, and it {@linkplain #forget reports} its other writes.
  */

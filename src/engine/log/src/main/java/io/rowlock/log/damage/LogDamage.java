@@ -48,7 +48,7 @@ public final class LogDamage {
                 && !segments.containsKey(view.segmentBaseOffset(segment))) {
             return;
         }
-        view.distrustBelow(view.segmentEndOffset(segment));
+        view.verifyAgainBelow(view.segmentEndOffset(segment));
         segments.put(view.segmentBaseOffset(segment), finding);
         listener.accept(view.segmentBaseOffset(segment), finding);
     }

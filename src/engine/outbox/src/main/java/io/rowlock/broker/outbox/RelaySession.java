@@ -192,8 +192,7 @@ final class RelaySession {
             }
             BatchPlan plan = new BatchPlan(environment, relayPartitions, checked, image);
             long now = environment.clock().monotonicNanos();
-            // A poll is the most expensive call of a short round. Scheduled records need one only at the usual
-            // interval.
+            // A poll is the most expensive call here, and only scheduled records depend on it.
             if (expectsRows && now - polledNanos < PollTimer.INTERVAL_MIN.toNanos()) {
                 return readAndRelay(plan, readLanes, true, !settled.isEmpty());
             }

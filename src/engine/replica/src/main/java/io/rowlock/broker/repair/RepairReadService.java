@@ -38,7 +38,7 @@ public record RepairReadService(ReplicaManager partitions, Executor readers)
         }
         partition.repairAccess().onCopied();
         // A follower that has received an invalid batch reads here too. Its next fetch is then verified.
-        log.latestView().distrustBelow(Math.min(request.until(), log.endOffset()));
+        log.latestView().verifyAgainBelow(Math.min(request.until(), log.endOffset()));
         try {
             byte[] batches = batches(log.readVerified(offset, request.until(), CopySource.READ_BYTES, false));
             // If compaction has emptied the range, the next batch shows that.

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.jdbc.datasource.SmartDataSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 
 /** Wakes the relay after a commit. It uses another thread, because the caller still holds a connection of the pool. Thread-safe. */
@@ -22,7 +23,10 @@ final class RelayWakeUp implements TransactionSynchronization {
 
     @Override
     public void afterCommit() {
-        wakeUps.onCommitted(() -> threads.submitCompletable(this::send));
+        // A SingleConnectionDataSource would hand out the connection of the caller's next transaction.
+        if (!(dataSource instanceof SmartDataSource)) {
+            wakeUps.onCommitted(() -> threads.submitCompletable(this::send));
+        }
     }
 
     private boolean send() throws SQLException {

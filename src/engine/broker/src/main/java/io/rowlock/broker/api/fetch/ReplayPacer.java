@@ -147,7 +147,7 @@ public final class ReplayPacer {
         if (now - startNanos >= IDLE_TIME.toNanos()) {
             limit = UNLIMITED;
             slowIntervals = 0;
-            usualSyncNanos = written.meanSyncNanos();
+            usualSyncNanos = written.syncs() > 0 ? written.meanSyncNanos() : usualSyncNanos;
         } else {
             double diskRate = Math.min(replayRate, (diskBytesNow - diskBytesAtStart) / seconds);
             adapt(written, diskRate, Math.max(replayRate, lastReplayRate));
