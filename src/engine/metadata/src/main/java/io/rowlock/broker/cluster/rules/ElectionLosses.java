@@ -15,6 +15,8 @@ import java.util.function.UnaryOperator;
 /** Stores what elections may have lost, as one loss for each topic. */
 final class ElectionLosses {
 
+    static final String GROUPS_MAY_SKIP = " Groups that have read lost records may skip the records at those offsets.";
+
     private ElectionLosses() {}
 
     /**

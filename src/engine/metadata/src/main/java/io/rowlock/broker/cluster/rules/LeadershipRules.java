@@ -133,7 +133,7 @@ final class LeadershipRules {
                     unclean,
                     topic -> "An unclean election may have lost the last records of topic " + topic
                             + ", and new records take their offsets."
-                            + " Groups that have read lost records may skip the records at those offsets.");
+                            + ElectionLosses.GROUPS_MAY_SKIP);
             markUnclean(tx, withFollowers);
         }
         return outcomes;

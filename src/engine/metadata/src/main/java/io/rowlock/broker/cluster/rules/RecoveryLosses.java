@@ -103,7 +103,11 @@ final class RecoveryLosses {
             Loss.report(
                     tx.entries(), List.of(new Loss("a registration", "", "Acknowledged records may be lost" + why)));
         } else {
-            ElectionLosses.report(tx, partitions, topic -> "Acknowledged records may be lost in topic " + topic + why);
+            ElectionLosses.report(
+                    tx,
+                    partitions,
+                    topic -> "Acknowledged records may be lost in topic " + topic + why
+                            + ElectionLosses.GROUPS_MAY_SKIP);
         }
     }
 }

@@ -405,7 +405,12 @@ class LostCommitHistoriesTest extends SteppedCluster {
 
         assertThat(Loss.in(cluster.image()))
                 .anySatisfy(loss -> assertThat(loss.message())
-                        .contains("Acknowledged records may be lost", cause, "in topic topic:", "Partitions: [0"));
+                        .contains(
+                                "Acknowledged records may be lost",
+                                cause,
+                                "in topic topic:",
+                                "may skip",
+                                "Partitions: [0"));
         assertThat(Loss.in(cluster.image()))
                 .filteredOn(loss -> loss.origin().equals(Loss.ELECTION))
                 .extracting(Loss::topic)
