@@ -67,6 +67,11 @@ class GrowthTest {
                 .contains("Stop it")
                 .doesNotContain("early.dump");
         first.stop();
+        assertThat(shell(
+                        "mkdir slow && printf '#!/bin/sh\\nkill $PPID; exec sleep 600' > slow/pg_dump && chmod +x slow/pg_dump"
+                                + " && PATH=$PWD/slow:$PATH rowlock sql --dump stopped.dump || ls"))
+                .contains("slow")
+                .doesNotContain("stopped.dump", ".partial");
         shell(steps.get(0));
 
         try (PostgresServer postgres = PostgresServer.start(home.resolve("postgres"))) {

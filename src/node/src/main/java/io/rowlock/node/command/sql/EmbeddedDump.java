@@ -1,6 +1,7 @@
 package io.rowlock.node.command.sql;
 
 import io.rowlock.admin.CommandException;
+import io.rowlock.cli.terminal.InterruptOnShutdown;
 import io.rowlock.node.config.files.NodeConfigReader;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.RealDisk;
@@ -32,7 +33,8 @@ final class EmbeddedDump {
             throw CommandException.usage(
                     directory + " has no embedded PostgreSQL. Give the node's --rowlock.data-dir=DIRECTORY.");
         }
-        try (Disk.DiskLock lock = new RealDisk().tryLock(directory.resolve(".lock"))) {
+        try (InterruptOnShutdown signals = new InterruptOnShutdown();
+                Disk.DiskLock lock = new RealDisk().tryLock(directory.resolve(".lock"))) {
             if (lock == null) {
                 throw CommandException.failed(
                         "A node or another command is using " + directory + ". Stop it, so that the dump is complete.");
@@ -68,12 +70,21 @@ final class EmbeddedDump {
         // The user's variables describe the server that will receive the dump.
         command.environment().keySet().removeIf(name -> name.startsWith("PG"));
         command.environment().put("PGPASSWORD", postgres.password());
+        Process process = start(command);
         try {
-            int status = command.start().waitFor();
+            int status = process.waitFor();
             if (status != 0) {
                 throw CommandException.failed("pg_dump failed with exit code " + status + ", so no dump was written."
                         + " It must not be older than the embedded PostgreSQL.");
             }
+        } finally {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
+    private static Process start(ProcessBuilder command) {
+        try {
+            return command.start();
         } catch (IOException e) {
             throw new CommandException(
                     CommandException.Reason.FAILED,
