@@ -66,7 +66,8 @@ BEGIN
     RETURN (
         SELECT string_agg(format('%s (id %s, attempt %s): %s', coalesce('key "' || encode(substr(key, 1, 60), 'escape') || '"', 'no key'),
             id, attempts, coalesce(left(last_error, 200),
-                'A worker crashed or rolled back after rowlock.take, which counts no attempt. Use rowlock.inbox_reserve, or discard the record')), '; ' ORDER BY id)
+                'A worker crashed or rolled back after rowlock.take or an uncommitted rowlock.inbox_reserve, which counts no attempt. '
+                'Commit rowlock.inbox_reserve before the work, or discard the record')), '; ' ORDER BY id)
         FROM rowlock.inbox_record WHERE id = ANY (ids[:3]));
 END
 $$;
