@@ -347,7 +347,9 @@ public enum StateKind {
                     "[Move them](../deploy/standby-cluster.md#move-the-positions), as after a failover.",
                     PROMOTION,
                     FAILBACK),
-            kept("The new topic continues the offsets of the deleted one.", RECREATED_TOPIC)),
+            conditional(
+                    "The new topic continues the offsets of the deleted one only if the database is attached.",
+                    RECREATED_TOPIC)),
     OUTBOX(
             "outbox rows and scheduled records in an application database",
             Map.of(),
