@@ -36,9 +36,11 @@ public final class Recorder {
             case "node" -> recorder.recordNode();
             case "embedded" -> recorder.recordEmbeddedBroker();
             case "recovery" -> recorder.recordRecovery();
+            case "consumers" -> recorder.recordConsumers();
             case "responses" -> recorder.recordResponses();
             default ->
-                throw new IllegalArgumentException(arguments[0] + " is not node, embedded, recovery or responses");
+                throw new IllegalArgumentException(
+                        arguments[0] + " is not node, embedded, recovery, consumers or responses");
         }
         System.exit(0);
     }
@@ -64,6 +66,14 @@ public final class Recorder {
         OutboxDatabase.run(database("postgres"), "CREATE DATABASE recovery");
         try (RowlockProcess node = node("recovery", database("recovery"))) {
             new SampleRecovery(node, database("recovery"), work.resolve("recovery-bucket")).write();
+        }
+    }
+
+    private void recordConsumers() throws Exception {
+        PostgresAccess cluster = database("consumers");
+        OutboxDatabase.run(database("postgres"), "CREATE DATABASE consumers");
+        try (RowlockProcess node = node("consumers", cluster)) {
+            new SampleConsumers(node, cluster, OutboxDatabase.create(cluster, SampleConsumers.APPLICATION)).write();
         }
     }
 
