@@ -80,6 +80,12 @@
           <artifactId>rowlock-testkit</artifactId>
           <scope>test</scope>
         </dependency>
+        <!-- The driver's API has these annotations, and javac warns without them. -->
+        <dependency>
+          <groupId>org.checkerframework</groupId>
+          <artifactId>checker-qual</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>
