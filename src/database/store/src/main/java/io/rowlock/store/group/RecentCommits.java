@@ -76,6 +76,9 @@ public final class RecentCommits {
         GroupStore.CommitResult result =
                 Sql.on(connection, sql -> OffsetCommitRows.write(sql, held, needed, withPositions));
         result.positions().forEach(written::remove);
+        if (!result.missingTopics().isEmpty()) {
+            written.keySet().removeIf(key -> result.missingTopics().contains(key.topicId()));
+        }
         for (Written each : changed) {
             if (written.size() < OFFSETS_MAX && isRepeatable(each.commit(), result)) {
                 written.put(each.commit().key(), each);
