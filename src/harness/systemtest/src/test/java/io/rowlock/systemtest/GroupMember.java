@@ -52,7 +52,9 @@ public final class GroupMember implements AutoCloseable {
         Map<String, Object> config = new HashMap<>();
         config.put("group.id", group);
         config.put("auto.offset.reset", "earliest");
-        config.put("heartbeat.interval.ms", 100);
+        if (!"consumer".equals(overrides.get("group.protocol"))) {
+            config.put("heartbeat.interval.ms", 100);
+        }
         config.putAll(overrides);
         GroupMember member = new GroupMember(Clients.consumer(server, config), work);
         member.consumer.subscribe(topics, member.new Listener());

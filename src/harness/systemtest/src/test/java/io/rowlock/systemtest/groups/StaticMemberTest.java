@@ -2,11 +2,13 @@ package io.rowlock.systemtest.groups;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.GroupMember;
 import io.rowlock.systemtest.Proves;
 import io.rowlock.systemtest.SharedBroker;
+import io.rowlock.systemtest.Target;
 import io.rowlock.systemtest.process.ServerProcess;
 import io.rowlock.testkit.wait.Wait;
 import java.time.Duration;
@@ -61,6 +63,22 @@ class StaticMemberTest {
             b.assertNotFailed();
             return a.held().size() == PARTITIONS / 2 && b.held().size() == PARTITIONS / 2;
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void aMemberThatRestartsWithAnotherTopicGetsItsPartitions(String protocol) {
+        assumeTrue(Target.current() == Target.ROWLOCK, "Kafka's classic groups keep the old assignment");
+        Map<String, Object> config = Map.of("group.instance.id", "only", "group.protocol", protocol);
+        String added = Clients.topic(server, "added", PARTITIONS, Map.of());
+        for (List<String> topics : List.of(List.of(topic), List.of(topic, added))) {
+            try (GroupMember member = GroupMember.join(server, group, topics, config, (consumer, records) -> {})) {
+                Wait.until("the member has " + topics, () -> {
+                    member.assertNotFailed();
+                    return member.held().size() == PARTITIONS * topics.size();
+                });
+            }
+        }
     }
 
     /** The first member of a group is its leader, which alone computes the assignment; either may restart. */

@@ -183,8 +183,14 @@ final class ClassicGroupMetadata {
         updateSubscribedTopics();
     }
 
-    void updateSubscribedTopics() {
-        subscribedTopics = SubscriptionParser.subscribedTopics(protocolType, protocol, members);
+    private void updateSubscribedTopics() {
+        subscribedTopics = SubscriptionParser.subscribedTopics(protocolType, protocol, members.all());
+    }
+
+    /** Null if the member is no consumer, or its subscription is malformed. It must support the selected protocol. */
+    @Nullable
+    Set<String> topicsOf(ClassicMember member) {
+        return SubscriptionParser.subscribedTopics(protocolType, protocol, List.of(member));
     }
 
     /** Returns the JoinGroup result for a member of this generation. Only the leader receives the member list. */

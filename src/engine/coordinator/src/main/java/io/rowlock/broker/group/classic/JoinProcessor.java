@@ -5,6 +5,7 @@ import io.rowlock.broker.group.effects.Effects;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -175,7 +176,7 @@ final class JoinProcessor {
 
     /**
      * Replaces a static member that restarted and lost its member id (KIP-345). It gets a new id and inherits the
-     * assignment. A stable group does not rebalance unless the selected protocol changes.
+     * assignment. A stable group does not rebalance unless the selected protocol or the member's topics change.
      */
     private void replaceStaticMember(
             Effects.Builder effects, ClassicMember predecessor, JoinCommand command, Consumer<JoinResult> callback) {
@@ -186,8 +187,8 @@ final class JoinProcessor {
         state.replace(effects, predecessor, successor);
         successor.renewSession(effects);
         if (state.phase() == ClassicGroupState.STABLE
-                && members.selectProtocol().equals(state.protocol())) {
-            state.updateSubscribedTopics();
+                && members.selectProtocol().equals(state.protocol())
+                && Objects.equals(state.topicsOf(predecessor), state.topicsOf(successor))) {
             JoinResult result = unchangedGeneration(successor, leaderBefore, command.canSkipAssignment());
             successor.respond(effects, SimpleResponse.join(callback, result));
         } else {

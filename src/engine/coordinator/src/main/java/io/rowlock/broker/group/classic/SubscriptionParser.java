@@ -6,6 +6,7 @@ import io.rowlock.broker.coordinator.store.group.Bytes;
 import io.rowlock.broker.coordinator.store.group.GroupSnapshot;
 import io.rowlock.protocol.MalformedMessageException;
 import io.rowlock.protocol.message.ConsumerProtocolSubscription;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -25,14 +26,14 @@ final class SubscriptionParser {
      * @param protocol the assignor chosen, or null without members
      */
     static @Nullable Set<String> subscribedTopics(
-            @Nullable String protocolType, @Nullable String protocol, ClassicMembers members) {
+            @Nullable String protocolType, @Nullable String protocol, Collection<ClassicMember> members) {
         if (!GroupSnapshot.CONSUMER_PROTOCOL_TYPE.equals(protocolType)) {
             return null;
         }
         Set<String> topics = new HashSet<>();
         if (protocol != null) {
             try {
-                members.all().forEach(member -> read(member.metadata(protocol), topics));
+                members.forEach(member -> read(member.metadata(protocol), topics));
             } catch (MalformedMessageException e) {
                 return null;
             }

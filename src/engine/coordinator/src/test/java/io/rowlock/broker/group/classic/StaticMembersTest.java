@@ -7,6 +7,7 @@ import static io.rowlock.broker.coordinator.store.group.ClassicGroupState.STABLE
 import static io.rowlock.broker.group.classic.TestMember.share;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.coordinator.store.group.JoinProtocol;
 import io.rowlock.broker.coordinator.store.group.MemberSnapshot;
 import io.rowlock.broker.group.classic.ClassicGroupFixture.Reply;
 import io.rowlock.protocol.ErrorCode;
@@ -96,12 +97,20 @@ class StaticMembersTest {
     }
 
     @Test
-    void aReturningMemberUpdatesTheSubscription() {
+    void aMemberThatReturnsWithOtherTopicsBringsARebalance() {
         assertThat(fixture.group().isSubscribedTo("payments")).isFalse();
-        followerAgain.topics("payments").take(followerAgain.join());
-        assertThat(fixture.group().phase()).isEqualTo(STABLE);
+        Reply<JoinResult> join = followerAgain.topics("orders", "payments").join();
+        assertThat(leader.heartbeat()).isEqualTo(ErrorCode.REBALANCE_IN_PROGRESS);
+        assertThat(leader.take(leader.join()).skipAssignment()).isFalse();
+        assertThat(followerAgain.take(join).generation()).isEqualTo(2);
         assertThat(fixture.group().isSubscribedTo("payments")).isTrue();
-        assertThat(fixture.group().isSubscribedTo("orders")).isTrue();
+    }
+
+    @Test
+    void otherMetadataWithTheSameTopicsBringsNoRebalance() {
+        followerAgain.protocols(List.of(new JoinProtocol("range", TestMember.subscription((short) 1, "orders"))));
+        assertThat(followerAgain.take(followerAgain.join()).generation()).isEqualTo(1);
+        assertThat(fixture.group().phase()).isEqualTo(STABLE);
     }
 
     @Test
