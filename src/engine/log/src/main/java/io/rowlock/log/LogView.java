@@ -104,6 +104,11 @@ public final class LogView implements RetentionPolicy.Segments {
         return largest >= 0 ? largest : Long.MAX_VALUE;
     }
 
+    @Override
+    public long lastWriteMillis(int i) throws IOException {
+        return segmentFile(i).lastModifiedMillis();
+    }
+
     /**
      * Returns the log start offset that results from applying retention now: a segment's base offset, or the log end
      * offset. May block on the disk.

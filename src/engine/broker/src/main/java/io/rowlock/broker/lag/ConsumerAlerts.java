@@ -186,7 +186,9 @@ final class ConsumerAlerts {
                         AlertKind.UNKNOWN_RETENTION_CONSUMER,
                         topic.name(),
                         "A name in retention.consumers of topic " + topic.name() + " matches no consumer, so it holds "
-                                + (RetentionConsumers.isPrefix(name) ? "nothing." : "all records."),
+                                + (RetentionConsumers.isPrefix(name)
+                                        ? "nothing."
+                                        : "all records, for up to retention.consumers.max.ms."),
                         List.of(new AlertSink.Detail(
                                 AlertSink.Right.DESCRIBE_GROUP, name, "The name is " + name + "."))));
             }

@@ -37,6 +37,9 @@ public final class RetentionPolicy {
 
         /** The largest timestamp in milliseconds. May block on the disk. */
         long largestTimestamp(int i) throws IOException;
+
+        /** The wall-clock time of the last write to the segment's file. May block on the disk. */
+        long lastWriteMillis(int i) throws IOException;
     }
 
     /** Verifies a segment that has expired according to {@link Segments#largestTimestamp}. */
@@ -95,15 +98,20 @@ public final class RetentionPolicy {
 
     private int skipExpired(int from, RetentionConfig config, long nowMillis) throws IOException {
         int gone = from;
-        while (isDeletable(gone) && hasExpired(gone, config.maxAgeMillis(segments.segmentEndOffset(gone)), nowMillis)) {
+        while (isDeletable(gone) && hasExpired(gone, config, nowMillis)) {
             gone++;
         }
         return gone;
     }
 
-    private boolean hasExpired(int i, long millisMax, long nowMillis) throws IOException {
+    /** Consumers get their whole delay also for records that arrive with old timestamps, as in a backfill. */
+    private boolean hasExpired(int i, RetentionConfig config, long nowMillis) throws IOException {
+        long end = segments.segmentEndOffset(i);
+        long millisMax = config.maxAgeMillis(end);
+        long delay = config.hold().delayMillis(end);
         return millisMax != Long.MAX_VALUE
                 && nowMillis - segments.largestTimestamp(i) > millisMax
+                && (delay == 0 || nowMillis - segments.lastWriteMillis(i) > delay)
                 && expiry.isExpired(i, nowMillis - millisMax);
     }
 }

@@ -47,6 +47,11 @@ class RetentionPolicyTest {
             return timestamps.get(i);
         }
 
+        @Override
+        public long lastWriteMillis(int i) {
+            return NOW - 50;
+        }
+
         long end() {
             return segmentEndOffset(sizes.size() - 1);
         }
@@ -65,6 +70,18 @@ class RetentionPolicyTest {
         assertThat(firstKept(THREE, 30, 300, UNLIMITED)).isZero();
         assertThat(firstKept(THREE, 30, 301, UNLIMITED)).isZero();
         assertThat(firstKept(THREE, 30, 199, UNLIMITED)).isEqualTo(20);
+    }
+
+    @Test
+    void aHoldLastsForItsDelayAfterTheLastWrite() throws IOException {
+        RetentionConfig config = new RetentionConfig(true, 10, UNLIMITED, 0);
+        RetentionPolicy.Expiry confirmed = (i, cutoff) -> true;
+        assertThat(RetentionPolicy.firstRetainedOffset(
+                        THREE, 30, config.with(new ConsumerHold(10, 50)), NOW, confirmed))
+                .isEqualTo(10);
+        assertThat(RetentionPolicy.firstRetainedOffset(
+                        THREE, 30, config.with(new ConsumerHold(10, 49)), NOW, confirmed))
+                .isEqualTo(30);
     }
 
     @Test

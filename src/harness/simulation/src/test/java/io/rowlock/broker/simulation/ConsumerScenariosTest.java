@@ -294,7 +294,9 @@ class ConsumerScenariosTest {
         assertThat(problems())
                 .satisfiesExactly(
                         beyond -> assertThat(beyond).startsWith("consumer-beyond-end"),
-                        name -> assertThat(name).endsWith("so it holds all records. The name is biling."),
+                        name -> assertThat(name)
+                                .endsWith(
+                                        "so it holds all records, for up to retention.consumers.max.ms. The name is biling."),
                         prefix -> assertThat(prefix).endsWith("so it holds nothing. The name is report-*."));
     }
 
@@ -312,6 +314,19 @@ class ConsumerScenariosTest {
 
         assertThat(site.start(TOPIC)).isOne();
         assertThat(problems()).singleElement(STRING).startsWith("consumer-overtaken");
+    }
+
+    @Test
+    void aRecordThatArrivesExpiredWaitsAsLong() {
+        start(Map.of("retention.consumers", "billing", "retention.consumers.max.ms", "120000"));
+        long seconds = site.clock().wallMillis() / 1000;
+        site.produce(TOPIC, null, new RecordBatchBuilder(CompressionType.NONE).add(seconds, null, new byte[1]));
+        site.advance(110);
+        assertThat(site.start(TOPIC)).isZero();
+
+        site.advance(20);
+
+        assertThat(site.start(TOPIC)).isOne();
     }
 
     @Test
