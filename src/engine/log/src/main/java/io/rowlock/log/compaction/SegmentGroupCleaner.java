@@ -123,6 +123,8 @@ final class SegmentGroupCleaner implements Closeable {
                 if (batch.isControl() || batchFilter.shouldRetainRecord(batch, reader)) {
                     rewriter.retain(reader);
                     hasTombstones |= batch.isControl() || reader.value() == null;
+                } else if (reader.key() == null) {
+                    stats.addWithoutKey();
                 }
             }
         } catch (InvalidRecordsException e) {

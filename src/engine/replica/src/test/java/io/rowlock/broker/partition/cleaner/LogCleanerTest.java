@@ -17,6 +17,7 @@ import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
 import io.rowlock.testkit.DiskFaults;
+import io.rowlock.testkit.LoggedWarnings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -97,6 +98,21 @@ class LogCleanerTest {
     private void round() {
         node.pass(BACKOFF);
         node.clean();
+    }
+
+    @Test
+    void warnsOfDeletedRecordsWithoutAKey() throws IOException, InvalidRecordsException {
+        node.start();
+        Partition partition = node.assign(TOPIC);
+        node.append(partition, 1, SimulatedPartitions.batch(3));
+        write(partition, 10);
+
+        try (LoggedWarnings warnings = new LoggedWarnings(LogCleaner.class.getName())) {
+            round();
+
+            assertThat(read(partition)).doesNotContainKeys(0L, 1L, 2L);
+            assertThat(warnings.messages()).singleElement().asString().endsWith("records without a key: 3");
+        }
     }
 
     @Test
