@@ -105,7 +105,7 @@ public final class ConfigAlterer {
         List<ConfigAlteration> ofSubscriptions =
                 subscriptions.stream().map(alterations::get).toList();
         CompletionStage<List<Outcome>> all = CompletableFuture.completedFuture(outcomes);
-        all = fill(all, others, () -> change(stored), scheduler);
+        all = fill(all, others, () -> change(stored, alterations), scheduler);
         all = fill(
                 all,
                 groups,
@@ -237,9 +237,18 @@ public final class ConfigAlterer {
         return new Outcome(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "The topic '" + name + "' does not exist.");
     }
 
-    private CompletionStage<List<Outcome>> change(List<StoredChange> stored) {
+    private CompletionStage<List<Outcome>> change(List<StoredChange> stored, List<ConfigAlteration> alterations) {
+        MetadataImage before = image.get();
         return store.alterConfigs(stored.stream().map(StoredChange::change).toList())
-                .thenCompose(results -> settled(stored, results));
+                .thenCompose(results -> settled(stored, results))
+                .thenApply(outcomes -> {
+                    for (int i = 0; i < stored.size(); i++) {
+                        if (outcomes.get(i).equals(Outcome.DONE)) {
+                            OmittedSettings.report(alterations.get(stored.get(i).index()), before, image.get());
+                        }
+                    }
+                    return outcomes;
+                });
     }
 
     private CompletionStage<List<Outcome>> changeEntries(Function<EntryEditor, List<Outcome>> rule) {

@@ -19,6 +19,7 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsRe
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.rowlock.testkit.LoggedWarnings;
 import io.rowlock.testkit.tier.SafetyTier;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -435,6 +436,18 @@ class AlterConfigsTest {
                 .containsExactly(null, null, "Unknown resource type 8", "Null value not supported for : retention.ms");
         assertThat(cluster.topic("t").configs()).isEqualTo(Map.of("retention.ms", "3"));
         assertThat(cluster.image().brokerOverrides().allNodes()).isEqualTo(Map.of("max.connections", "30"));
+    }
+
+    @Test
+    void alterConfigsLogsTheTopicSettingsThatItRemoves() {
+        create(Map.of("retention.ms", "-1", "segment.ms", "5"));
+        try (LoggedWarnings warnings = new LoggedWarnings(OmittedSettings.class.getName())) {
+            replaceAll("segment.ms", "6");
+            replaceAll("segment.ms", "7");
+            change(TOPIC, "t", op(DELETE, "segment.ms", null));
+
+            assertThat(warnings.messages()).singleElement().asString().contains("{retention.ms=-1} of topic t");
+        }
     }
 
     @ParameterizedTest
