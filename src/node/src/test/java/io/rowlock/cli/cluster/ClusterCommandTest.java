@@ -128,6 +128,23 @@ class ClusterCommandTest {
     }
 
     @Test
+    void aChangeOfTheReplicationFactorLeavesARecreatedTopicAlone() throws IOException {
+        String topic = cluster.create(4, List.of(1), Map.of()).name();
+        try (Traffic traffic = new Traffic(bootstrap(), topic)) {
+            traffic.awaitMore(400);
+        }
+        command().run("cluster config -c balancer.throttled.rate=1");
+        CommandRun raise = command().start("topic alter " + topic + " -r 3");
+        Wait.await("the progress note").until(() -> raise.err().contains("4 partitions and"));
+
+        command().run("topic delete " + topic + " --yes");
+        command().run("topic create " + topic + " -r 1");
+
+        assertThat(raise.expect(1).err()).contains(topic);
+        assertThat(replicasOf(topic)).allMatch(replicas -> replicas.matches("\\[\\d]"));
+    }
+
+    @Test
     void aDeclarationChangesTheReplicationFactor() {
         String yaml = """
                 apiVersion: kafka.strimzi.io/v1beta2

@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes a topic's replication factor by reassignments. All state is in the cluster, and all moves start at once, so they complete
- * without the caller. Only the throttle then stays, until a later {@link #advance}.
+ * without the caller. Only the throttle then stays, until a later {@link #advance}. Not thread-safe.
  */
-public record FactorChange(AdminSession session, String topic, int factor) {
+public final class FactorChange {
 
     private static final String MIN_ISR = "min.insync.replicas";
     private static final String BALANCER_RATE = "balancer.throttled.rate";
@@ -37,6 +39,27 @@ public record FactorChange(AdminSession session, String topic, int factor) {
 
     /** @param unstarted the part of {@code moves} that no reassignment covers */
     private record Plan(ClusterState state, List<Move<TopicPartition>> moves, List<Move<TopicPartition>> unstarted) {}
+
+    private final AdminSession session;
+    private final String topic;
+    private final int factor;
+
+    /** From the first plan. */
+    private @Nullable UUID topicId;
+
+    public FactorChange(AdminSession session, String topic, int factor) {
+        this.session = session;
+        this.topic = topic;
+        this.factor = factor;
+    }
+
+    public String topic() {
+        return topic;
+    }
+
+    public int factor() {
+        return factor;
+    }
 
     /**
      * Checks that the change is possible, and changes nothing.
@@ -77,6 +100,7 @@ public record FactorChange(AdminSession session, String topic, int factor) {
     private Plan plan(Map<String, String> settings) {
         ClusterState state = ClusterState.read(session);
         List<Topics.Partition> partitions = Topics.of(session, topic);
+        partitions.forEach(partition -> requireSameTopic(partition.topicId()));
         Map<TopicPartition, Move<TopicPartition>> later = new Reassignments(session).list();
         Map<Topics.Partition, List<Integer>> current = new LinkedHashMap<>();
         List<Move<TopicPartition>> moves = new ArrayList<>();
@@ -102,6 +126,14 @@ public record FactorChange(AdminSession session, String topic, int factor) {
         }
         moves.addAll(unstarted);
         return new Plan(state, moves, unstarted);
+    }
+
+    private void requireSameTopic(UUID id) {
+        if (topicId != null && !topicId.equals(id)) {
+            throw CommandException.failed("The topic " + topic
+                    + " was deleted and created again during the change. The new topic keeps its replicas.");
+        }
+        topicId = id;
     }
 
     private List<Move<TopicPartition>> resize(ClusterState state, Map<Topics.Partition, List<Integer>> current) {
