@@ -58,6 +58,15 @@ class RecordCommandsTest extends OnOneNode {
     }
 
     @Test
+    void jsonKeepsNumbersAsWritten() {
+        String value = "{\"a\":[1.2345678E7,-0.0,0.0000001,true,null,[]],\"b\\n\":{\"c\":\"\\\"\"}}";
+
+        command().input("{\"key\": 1.0E7, \"value\": " + value + "}").run("produce numbers --from-json");
+
+        assertThat(run("consume numbers -e -f %k=%s")).isEqualTo("1.0E7=" + value);
+    }
+
+    @Test
     void theDocumentedCopyKeepsThePartitionsOfAnyPartitioner() throws IOException {
         run("topic create orders -p 3");
         run("topic create orders-copy -p 3");

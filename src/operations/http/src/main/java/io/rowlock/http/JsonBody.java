@@ -91,7 +91,8 @@ public final class JsonBody {
     private ObjectNode object(int depth) throws IOException {
         ObjectNode object = nodes.objectNode();
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-            boolean isContent = parser.nextToken().isStructStart() && name.equals(CONTENT_FIELD);
+            JsonToken first = parser.nextToken();
+            boolean isContent = (first.isStructStart() || first.isNumeric()) && name.equals(CONTENT_FIELD);
             object.set(name, isContent ? nodes.pojoNode(content()) : value(depth + 1));
         }
         return object;
@@ -105,7 +106,7 @@ public final class JsonBody {
         return array;
     }
 
-    /** Copies the object or array at the parser, without a tree. Jackson limits its depth to 1,000. */
+    /** Copies the value at the parser without a tree, and with its numbers as written. Jackson limits its depth to 1,000. */
     private String content() throws IOException {
         StringWriter text = new StringWriter();
         try (JsonGenerator out = factory.createGenerator(text)) {
@@ -119,8 +120,8 @@ public final class JsonBody {
                             "An object in the field json has more than " + OPEN_FIELDS_MAX
                                     + " fields, with those around it: send it as text.");
                 }
-                if (token == JsonToken.VALUE_NUMBER_FLOAT) {
-                    out.writeNumber(parser.getDecimalValue());
+                if (token.isNumeric()) {
+                    out.writeNumber(parser.getText());
                 } else {
                     out.copyCurrentEvent(parser);
                 }

@@ -59,10 +59,11 @@ class JsonBodyTest {
     @Test
     void theContentOfARecordKeepsItsDigitsAndCharacters() {
         JsonNode body = parse(
-                "{'json': {'a': [12.50, 1e3, 123456789012345678901, null, true], '\\u00fc': '\ud83d\ude00\\n'}, 'b': 1.0}");
+                "{'json': {'a': [12.50, 1e3, -0.0, 123456789012345678901, null, true], '\\u00fc': '\ud83d\ude00\\n'}, 'b': 1.0}");
         assertThat(body.get("json").asText().replace('"', '\''))
-                .isEqualTo("{'a':[12.50,1E+3,123456789012345678901,null,true],'\u00fc':'\ud83d\ude00\\n'}");
+                .isEqualTo("{'a':[12.50,1e3,-0.0,123456789012345678901,null,true],'\u00fc':'\ud83d\ude00\\n'}");
         assertThat(body.get("b").asText()).isEqualTo("1.0");
+        assertThat(parse("{'json':1.2345678E7}").get("json").asText()).isEqualTo("1.2345678E7");
     }
 
     @ParameterizedTest

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A record as one line of JSON. A key or value that is not UTF-8 goes into a field with the suffix {@code Base64}. */
@@ -82,10 +83,16 @@ final class RecordJson {
             if (!(each instanceof JsonObject header && header.get("name") instanceof JsonString name)) {
                 throw new IllegalArgumentException("a header is not an object with a \"name\"");
             }
-            headers.add(new RecordHeader(utf8("name", name.getString()), bytes(header, "value")));
+            headers.add(new RecordHeader(utf8("name", name.getString()), bytes(header, "value", header::toString)));
         }
+        Supplier<String> source = () -> new String(line, UTF_8);
         return new OutgoingRecord(
-                topic, partition(object), timestamp(object), bytes(object, "key"), bytes(object, "value"), headers);
+                topic,
+                partition(object),
+                timestamp(object),
+                bytes(object, "key", source),
+                bytes(object, "value", source),
+                headers);
     }
 
     private JsonObject readObject(byte[] line) {
@@ -129,7 +136,8 @@ final class RecordJson {
         throw new IllegalArgumentException("\"timestamp\" is not a number of milliseconds");
     }
 
-    private static byte @Nullable [] bytes(JsonObject object, String name) {
+    /** @param source the text of the object */
+    private byte @Nullable [] bytes(JsonObject object, String name, Supplier<String> source) {
         if (object.containsKey(name + BASE64)) {
             if (object.get(name + BASE64) instanceof JsonString encoded) {
                 return Base64.getDecoder().decode(encoded.getString());
@@ -137,14 +145,16 @@ final class RecordJson {
             throw new IllegalArgumentException("\"" + name + BASE64 + "\" is not a string");
         }
         JsonValue value = object.getOrDefault(name, JsonValue.NULL);
-        if (object.containsKey(name + SCHEMA_ID)) {
-            // A decoded string keeps its quotes, and a decoded null is no tombstone.
-            return utf8(name, value.toString()).getBytes(UTF_8);
-        }
-        if (value.equals(JsonValue.NULL)) {
+        // A decoded string keeps its quotes, and a decoded null is no tombstone.
+        boolean decoded = object.containsKey(name + SCHEMA_ID);
+        if (!decoded && value.equals(JsonValue.NULL)) {
             return null;
         }
-        return utf8(name, value instanceof JsonString text ? text.getString() : value.toString())
+        return utf8(
+                        name,
+                        !decoded && value instanceof JsonString text
+                                ? text.getString()
+                                : JsonFieldText.of(provider, source.get(), name))
                 .getBytes(UTF_8);
     }
 
