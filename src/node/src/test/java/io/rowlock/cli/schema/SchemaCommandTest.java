@@ -185,6 +185,15 @@ class SchemaCommandTest extends OnOneNode {
     }
 
     @Test
+    void theCheckAcceptsARollbackToARegisteredVersion() {
+        String narrow = "\"int\"";
+        register("widened", narrow);
+        register("widened", "\"long\"");
+
+        assertThat(with(narrow).run("schema check widened -").err()).contains("is version 1 of widened");
+    }
+
+    @Test
     void listsMoreSubjectsThanAPageHas() {
         Registry client = new Registry(new Connection(Map.of(Connection.REGISTRY_URL, registry.url()), Wait.TIMEOUT));
         for (int number = 0; number < 101; number++) {

@@ -114,6 +114,12 @@ public final class SchemaCommand extends ClientCommand {
             SchemaSource source = schema.read(terminal);
             Registry registry = new Registry(connection());
             List<String> problems = registry.incompatibilities(schema.subject, source);
+            Registry.Version known = problems.isEmpty() ? null : registry.find(schema.subject, source);
+            if (known != null) {
+                terminal.note("The schema is version " + known.number() + " of " + schema.subject
+                        + ", so the registry accepts it again, although it conflicts with another version.");
+                problems = List.of();
+            }
             if (!registry.hasVersions(schema.subject)) {
                 terminal.note("The subject " + schema.subject + " has no versions, so it accepts any valid schema.");
             }
