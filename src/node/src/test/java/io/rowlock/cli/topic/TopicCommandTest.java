@@ -72,6 +72,8 @@ class TopicCommandTest extends OnOneNode {
         assertThat(run("consume long -e").lines()).containsExactlyInAnyOrder("1", "2", "other");
         run("topic trim-prefix long --before 7d --yes");
         assertThat(run("consume long -e").lines()).containsExactlyInAnyOrder("2", "other");
+        assertThat(command().run("consume long -e -p 0 --from 1").err()).contains("Offset 1 has been deleted");
+        assertThat(command().run("consume long -e -p 0 --from 2").err()).isEmpty();
         assertThat(command().run("topic trim long --before 7d").err()).contains("no records before");
 
         run("topic alter long -c cleanup.policy=compact");

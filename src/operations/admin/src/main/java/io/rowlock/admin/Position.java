@@ -144,4 +144,9 @@ public record Position(Kind kind, long value) {
                 && asTime(ranges).isEmpty()
                 && ranges.stream().allMatch(range -> range.end() < value);
     }
+
+    /** Whether this is an offset other than {@link #EARLIEST} that one of the partitions has deleted. */
+    public boolean isDeleted(Collection<Offsets.Range> ranges) {
+        return kind == Kind.OFFSET && value > 0 && ranges.stream().anyMatch(range -> range.start() > value);
+    }
 }

@@ -233,6 +233,10 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
                         "No partition has reached offset " + start.value() + ": the highest end offset is " + end
                                 + ". Write latest for the end, or a time as in 2026-01-31T08:00:00Z.");
             }
+            if (start.isDeleted(ranges.values())) {
+                terminal.note("Offset " + start.value()
+                        + " has been deleted in a partition, which starts at its first record.");
+            }
             start.resolve(session, partitions).forEach((id, offset) -> starts.put(id, StartOffset.at(offset)));
             return session.client().consumer(config, Subscription.partitions(starts));
         }
