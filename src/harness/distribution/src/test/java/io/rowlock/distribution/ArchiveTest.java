@@ -90,6 +90,8 @@ class ArchiveTest {
             terminal.run(
                     "mkdir -p old/bin && cp /bin/true old/bin/java && echo 'JAVA_VERSION=\"1.8.0_402\"' > old/release");
             assertThat(terminal.run("JAVA_HOME=old rowlock || echo exit $?")).contains("is Java 8", "exit 2");
+            terminal.run("mkdir -p new/bin && cp /bin/echo new/bin/java && echo 'JAVA_VERSION=\"25\"' > new/release");
+            assertThat(terminal.run("JAVA_HOME=new rowlock produce")).contains("--enable-native-access");
         }
     }
 
