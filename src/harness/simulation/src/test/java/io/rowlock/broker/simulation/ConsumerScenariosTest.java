@@ -318,6 +318,7 @@ class ConsumerScenariosTest {
 
     @Test
     void aRecordThatArrivesExpiredWaitsAsLong() {
+        site.node.disk().useClock(site.world.clock);
         start(Map.of("retention.consumers", "billing", "retention.consumers.max.ms", "120000"));
         long seconds = site.clock().wallMillis() / 1000;
         site.produce(TOPIC, null, new RecordBatchBuilder(CompressionType.NONE).add(seconds, null, new byte[1]));
