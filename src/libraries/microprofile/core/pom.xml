@@ -74,11 +74,6 @@
     </dependency>
 
     <dependency>
-      <groupId>io.rowlock</groupId>
-      <artifactId>rowlock-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.reactivestreams</groupId>
       <artifactId>reactive-streams-tck-flow</artifactId>
       <scope>test</scope>
@@ -86,6 +81,22 @@
   </dependencies>
 
   <profiles>
+    <!-- A build with -Dquickly neither builds nor resolves these. -->
+    <profile>
+      <id>test-dependencies</id>
+      <activation>
+        <property>
+          <name>!quickly</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.rowlock</groupId>
+          <artifactId>rowlock-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>shade</id>
       <activation>

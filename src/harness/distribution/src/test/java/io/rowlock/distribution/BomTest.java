@@ -34,6 +34,15 @@ class BomTest {
                         .isSubsetOf(managed));
     }
 
+    /** The script that publishes also deploys the modules that a library needs with {@code -Dquickly}. */
+    @Test
+    void librariesUseTheTestKitOnlyInAProfile() {
+        assertThat(libraries)
+                .allSatisfy(library -> assertThat(library.values("dependencies/dependency/artifactId"))
+                        .as("dependencies of %s", library.artifactId())
+                        .doesNotContain("rowlock-testkit"));
+    }
+
     @Test
     void librariesHaveTheirOwnNameAndDescription() {
         assertThat(libraries)
