@@ -43,6 +43,10 @@ class NodeFailureTest extends InChromium {
 
     private void explainsTheBalancer(RowlockCluster cluster, KafkaData kafka) {
         user.press("Balancer");
+        user.sees(".attention", "The balancer is on.");
+        cluster.node(2)
+                .run("cluster", "balancer", "off", "-b", cluster.bootstrap())
+                .expectSuccess();
         user.sees(".attention", "The balancer is off.");
         kafka.createTopic("pairs", 3, 2);
         cluster.node(2)
