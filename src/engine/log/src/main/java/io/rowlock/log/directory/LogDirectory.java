@@ -250,7 +250,7 @@ public final class LogDirectory implements AutoCloseable {
             throws IOException {
         caseConflicts.claim(partition);
         journal.release(directories.path(partition));
-        restoreFormerTopicId(partition, topicId);
+        separateFromFormerLog(partition, topicId);
         LogOpenContext context = registry.beforeOpen(partition, unsyncedAtStart.contains(topicId), journal);
         Path directory = directories.path(partition);
         PartitionLog log;
@@ -274,15 +274,25 @@ public final class LogDirectory implements AutoCloseable {
         return log;
     }
 
-    /** A deleted topic's log that has lost its topic id would otherwise become a replica of the next topic with that name. */
-    private void restoreFormerTopicId(TopicPartition partition, UUID topicId) throws IOException {
+    /**
+     * Keeps a former log of this name from passing anything on. An operator may remove or empty its unused directory while the node
+     * runs, and the next log would then inherit its checkpoints. If it has only lost its topic id, it would become a replica of the
+     * next topic with that name.
+     */
+    private void separateFromFormerLog(TopicPartition partition, UUID topicId) throws IOException {
+        if (directories.isAbsent(partition)) {
+            registry.removeState(partition);
+            return;
+        }
         UUID former = registry.certainTopicId(partition);
         Path directory = directories.path(partition);
-        if (former != null
-                && !former.equals(topicId)
-                && directories.segmentBytes(partition) > 0
-                && PartitionMetadataFile.read(disk, directory) == null) {
+        if (former == null || former.equals(topicId) || PartitionMetadataFile.read(disk, directory) != null) {
+            return;
+        }
+        if (directories.segmentBytes(partition) > 0) {
             PartitionMetadataFile.createOrVerify(disk, directory, former);
+        } else {
+            registry.removeState(partition);
         }
     }
 

@@ -9,6 +9,7 @@ import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFile;
 import io.rowlock.ports.RandomSource;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -37,6 +38,18 @@ final class PartitionDirectories {
 
     boolean exists(TopicPartition partition) throws IOException {
         return disk.exists(path(partition)) && !caseConflicts.belongsToAnother(partition);
+    }
+
+    /** Unlike {@link #exists}, it throws if the file system cannot tell. */
+    boolean isAbsent(TopicPartition partition) throws IOException {
+        try {
+            if (!disk.exists(path(partition))) {
+                disk.list(path(partition));
+            }
+            return false;
+        } catch (NoSuchFileException absent) {
+            return true;
+        }
     }
 
     /** The total size of the partition's segment files, or 0 if it has no directory. */

@@ -319,6 +319,8 @@ public final class LogRecovery {
     }
 
     private Recovered createEmpty(long logStart) throws IOException {
+        // Segments that were removed while the node ran have left their checkpoints.
+        context.recoveryPoints().lowerTo(logStart, logStart);
         ActiveSegment active = new ActiveSegment(environment, directory, logStart);
         active.createFiles();
         if (logStart > 0) {

@@ -32,9 +32,10 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starts on a data directory in which files were removed or damaged while the node was stopped. */
+/** Starts on a data directory in which files were removed or damaged. */
 class AlteredDirectoryTest {
 
     private static final Path ROOT = Path.of("/data");
@@ -133,6 +134,33 @@ class AlteredDirectoryTest {
         assertThat(start().missingLogs()).noneMatch(log -> log.belongsTo(new UUID(3, 4)));
         open(start());
         assertThat(start().missingLogs()).isEmpty();
+    }
+
+    /** An emptied directory of the same topic keeps its log start offset, as it does at a start. */
+    @ParameterizedTest
+    @CsvSource({"false, false, 0", "false, true, 0", "true, false, 0", "true, true, 12"})
+    void aLogInheritsNothingFromFilesThatWereRemovedWhileTheNodeRan(
+            boolean keepsDirectory, boolean sameTopic, long logStart) throws IOException {
+        run(true);
+        LogDirectory directory = start();
+        directory.registry().raiseLogStarts(List.of(new LogStartUpdate(PARTITION, 12, 0)));
+        directory.registry().writeCleanerCheckpoint(PARTITION, 20);
+        remove("");
+        if (keepsDirectory) {
+            disk.createDirectories(LOG);
+        }
+
+        UUID topicId = sameTopic ? TOPIC : new UUID(3, 4);
+        PartitionLog log = directory.openLog(PARTITION, topicId, LogConfig.DEFAULT, ProducerStateConfig.DEFAULT);
+        log.stage(Batches.ofProducer(6, 0, 0, 3), 2, AppendOrigin.CLIENT);
+        log.write();
+
+        LogDirectory restarted = start();
+        PartitionLog recovered = restarted.openLog(PARTITION, topicId, LogConfig.DEFAULT, ProducerStateConfig.DEFAULT);
+        assertThat(recovered.view().logStartOffset()).isEqualTo(logStart);
+        assertThat(recovered.view().logEndOffset()).isEqualTo(logStart + 3);
+        assertThat(restarted.registry().highWatermark(PARTITION)).isEqualTo(logStart);
+        assertThat(restarted.registry().cleanedUntil(PARTITION)).isEqualTo(logStart);
     }
 
     @Test
