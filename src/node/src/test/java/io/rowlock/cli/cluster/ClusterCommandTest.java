@@ -128,7 +128,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void aChangeOfTheReplicationFactorLeavesARecreatedTopicAlone() throws IOException {
+    void aDeletionEndsAChangeOfTheReplicationFactorAndItsThrottle() throws IOException {
         String topic = cluster.create(4, List.of(1), Map.of()).name();
         try (Traffic traffic = new Traffic(bootstrap(), topic)) {
             traffic.awaitMore(400);
@@ -140,7 +140,8 @@ class ClusterCommandTest {
         command().run("topic delete " + topic + " --yes");
         command().run("topic create " + topic + " -r 1");
 
-        assertThat(raise.expect(1).err()).contains(topic);
+        assertThat(raise.expect(1).err()).contains("The topic " + topic + " was deleted during the change.");
+        assertThat(describe().json().isNull("throttle")).isTrue();
         assertThat(replicasOf(topic)).allMatch(replicas -> replicas.matches("\\[\\d]"));
     }
 

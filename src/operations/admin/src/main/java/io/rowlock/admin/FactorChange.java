@@ -76,16 +76,21 @@ public final class FactorChange {
     public Remainder advance() {
         Plan plan = session.retrying(() -> plan(Map.of()));
         Reassignments reassignments = new Reassignments(session);
-        long throttle = plan.state().throttle();
-        if (throttle == Long.MAX_VALUE) {
-            if (plan.moves().stream().anyMatch(move -> !move.added().isEmpty())) {
-                reassignments.throttle(balancerRate(plan.state()));
-            }
-        } else if (plan.moves().isEmpty() && throttle == balancerRate(plan.state())) {
-            reassignments.throttle(Long.MAX_VALUE);
+        if (plan.moves().isEmpty()) {
+            removeThrottle(plan.state());
+        } else if (plan.state().throttle() == Long.MAX_VALUE
+                && plan.moves().stream().anyMatch(move -> !move.added().isEmpty())) {
+            reassignments.throttle(balancerRate(plan.state()));
         }
         reassignments.start(plan.unstarted(), true);
         return remainder(plan);
+    }
+
+    /** A throttle with another rate than the balancer's is an operator's, and stays. */
+    private void removeThrottle(ClusterState state) {
+        if (state.throttle() != Long.MAX_VALUE && state.throttle() == balancerRate(state)) {
+            new Reassignments(session).throttle(Long.MAX_VALUE);
+        }
     }
 
     /** Releases before the balancer lack the setting. */
@@ -99,8 +104,7 @@ public final class FactorChange {
 
     private Plan plan(Map<String, String> settings) {
         ClusterState state = ClusterState.read(session);
-        List<Topics.Partition> partitions = Topics.of(session, topic);
-        partitions.forEach(partition -> requireSameTopic(partition.topicId()));
+        List<Topics.Partition> partitions = partitions(state);
         Map<TopicPartition, Move<TopicPartition>> later = new Reassignments(session).list();
         Map<Topics.Partition, List<Integer>> current = new LinkedHashMap<>();
         List<Move<TopicPartition>> moves = new ArrayList<>();
@@ -128,12 +132,20 @@ public final class FactorChange {
         return new Plan(state, moves, unstarted);
     }
 
-    private void requireSameTopic(UUID id) {
-        if (topicId != null && !topicId.equals(id)) {
-            throw CommandException.failed("The topic " + topic
-                    + " was deleted and created again during the change. The new topic keeps its replicas.");
+    /** A deletion has ended the moves, so their throttle is removed. */
+    private List<Topics.Partition> partitions(ClusterState state) {
+        if (topicId == null) {
+            List<Topics.Partition> first = Topics.of(session, topic);
+            first.forEach(partition -> topicId = partition.topicId());
+            return first;
         }
-        topicId = id;
+        List<Topics.Partition> partitions = Topics.flatten(Topics.existing(session, List.of(topic)));
+        if (partitions.stream().noneMatch(partition -> partition.topicId().equals(topicId))) {
+            removeThrottle(state);
+            throw CommandException.failed("The topic " + topic + " was deleted during the change."
+                    + (partitions.isEmpty() ? "" : " The new topic of that name keeps its replicas."));
+        }
+        return partitions;
     }
 
     private List<Move<TopicPartition>> resize(ClusterState state, Map<Topics.Partition, List<Integer>> current) {
