@@ -20,9 +20,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsResult;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -54,11 +57,21 @@ class ReassignmentTest {
         return Stream.of(Objects.requireNonNull(names)).anyMatch(name -> name.startsWith(topic + "-"));
     }
 
+    /** Otherwise the balancer fills a node as soon as it returns without replicas. */
+    private static void keepPlacement(Admin admin, String topic) {
+        AlterConfigOp exclude =
+                new AlterConfigOp(new ConfigEntry("balancer.excluded.topics", topic), AlterConfigOp.OpType.SET);
+        Clients.done(admin.incrementalAlterConfigs(
+                        Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(exclude)))
+                .all());
+    }
+
     @Test
     void everyPartitionLeavesItsNodesThoughOneIsKilled() {
         String topic = Clients.topic(cluster, "moved", FROM, Map.of("min.insync.replicas", "2"));
         try (Admin admin = Clients.admin(cluster);
                 ClusterWork work = new ClusterWork(cluster, topic, FROM.size(), cluster.groupOf(4), 2)) {
+            keepPlacement(admin, topic);
             Moves.move(admin, topic, TO);
             cluster.node(3).kill();
             work.awaitProgress();

@@ -33,7 +33,7 @@ public final class BalancerConfigs {
     static final Setting REST_MS = Setting.named("balancer.rest.ms", LONG, "3600000")
             .validatedBy(atLeast(0))
             .documented("How long a new or moved partition is not moved to even out replica counts, in milliseconds."
-                    + " A new node ends this time.");
+                    + " A node that joins or returns without replicas ends this time.");
     static final Setting DISK_PERCENT = Setting.named("balancer.disk.percent", INT, "80")
             .validatedBy(between(20, 100))
             .documented(
