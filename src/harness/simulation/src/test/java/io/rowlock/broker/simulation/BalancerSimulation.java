@@ -72,11 +72,13 @@ public final class BalancerSimulation extends SeededSimulation {
         boolean lost = cluster.image().topics().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .anyMatch(cluster::waitsForOperator);
-        // A node with a full disk is on probation for longer than that phase, and receives replicas only afterwards.
-        for (int phase = 0; lost && phase < PROBATION_PHASES_MAX && hasFullNode(cluster); phase++) {
+        // A demoted node stays in the ISRs that need it, so the run can end during its probation. The balancer evens
+        // out the counts only afterwards.
+        boolean demoted = hasDemotedNode(cluster);
+        for (int phase = 0; phase < PROBATION_PHASES_MAX && hasDemotedNode(cluster); phase++) {
             simulation.step(IDLE_PHASE);
         }
-        simulation.step(IDLE_PHASE.multipliedBy(lost ? 3 : 1));
+        simulation.step(IDLE_PHASE.multipliedBy(lost || demoted ? 3 : 1));
         List<BalancerMove> moves = BalancerState.in(cluster.image()).moves();
         simulation.step(IDLE_PHASE);
         if (!BalancerState.in(cluster.image()).moves().equals(moves)) {
@@ -85,9 +87,9 @@ public final class BalancerSimulation extends SeededSimulation {
         return world.events;
     }
 
-    private static boolean hasFullNode(SimCluster cluster) {
+    private static boolean hasDemotedNode(SimCluster cluster) {
         return cluster.nodes.stream()
-                .anyMatch(node -> Demotion.causeOf(cluster.image(), node.id) == Demotion.Cause.FULL_DISK);
+                .anyMatch(node -> !node.isAbsent() && Demotion.isDemoted(cluster.image(), node.id));
     }
 
     private static List<Fault.Kind> faults() {
