@@ -52,7 +52,7 @@ class NativeImageTest {
             "io.rowlock.store.metadata.ChangeReader.addAll reads an SQL array.*",
             // Long[][] is registered, and Long[] for an empty array.
             "io.rowlock.store.share.ShareStateRows.\\S+ reads an SQL array.*",
-            // A glob registers all parts of the script.
+            // Globs register all parts of the script.
             "io.rowlock.sql.InstallScript.part calls \\S+getResourceAsStream.*",
             // OpenApiDocumentTest registers the records of all operations.
             "io.rowlock.http.api.request.BodyBinder.bind calls java.lang.Class.get(DeclaredConstructor|RecordComponents),.*",
@@ -136,6 +136,20 @@ class NativeImageTest {
                                         !READ_BY_QUARKUS.matcher(name).matches() && !registrations.embeds(name)))
                         .as(REGISTRATION_ADVICE)
                         .isEmpty();
+            }
+        }
+    }
+
+    /** GraalVM 25 ignores a glob for a directory's files if another has a wildcard for its subdirectories. */
+    @Test
+    void noGlobHidesAnother() {
+        for (String glob : registrations.resources()) {
+            int wildcard = glob.indexOf("/*/");
+            if (wildcard >= 0) {
+                String directory = glob.substring(0, wildcard);
+                assertThat(registrations.resources())
+                        .as("Name each subdirectory instead of %s", glob)
+                        .noneMatch(other -> other.matches(Pattern.quote(directory) + "/[^/]*\\*[^/]*"));
             }
         }
     }
