@@ -65,6 +65,12 @@ public final class SqlFailures {
         return hasState(failure, "RL002|42704");
     }
 
+    /** Whether {@link Inbox#reserve} has failed because no node has ever filled the inbox. The message says why. */
+    public static boolean isUnfilledInbox(Throwable failure) {
+        return hasState(failure, "P0001")
+                && String.valueOf(of(failure).getMessage()).contains("No node fills inbox");
+    }
+
     /** Whether the transaction has lost against another one, so that the database itself works. */
     public static boolean isConflict(Throwable failure) {
         return related(failure).anyMatch(each -> hasState(each, "40001|40P01"));
