@@ -31,7 +31,7 @@ public final class Producer {
      *
      * <p>The send fails with a {@link RefusedException} if the broker rejects the record. It fails with a
      * {@link TimedOutException} after {@link ProducerConfig#deliveryTimeout}, in which case the record may have been
-     * written.
+     * written. So may a rejected record, after a retry or an error such as {@code UNKNOWN_SERVER_ERROR}, and the message then says so.
      *
      * <p>While the buffer is full, the record waits for space. To send many records, wait for earlier results or use
      * {@link #sendAll}.

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,19 @@ import org.jspecify.annotations.Nullable;
  * client's event loop.
  */
 final class ProduceResponseHandler {
+
+    /**
+     * The permanent errors that a broker returns only before it appends a batch. After any other, the batch may be in the log. The
+     * broker would then take the next batch with the same sequence for a duplicate, and acknowledge it without writing it.
+     */
+    private static final Set<ErrorCode> BEFORE_APPEND = Set.of(
+            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+            ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED,
+            ErrorCode.INVALID_TOPIC_EXCEPTION,
+            ErrorCode.INVALID_REQUIRED_ACKS,
+            ErrorCode.RECORD_LIST_TOO_LARGE,
+            ErrorCode.UNSUPPORTED_COMPRESSION_TYPE);
 
     private final ProducerConfig config;
     private final ClientMetadata cluster;
@@ -119,7 +133,10 @@ final class ProduceResponseHandler {
                     // A fenced leader also rejects batches that it has written, and the next leader may have them.
                     part.batch().markOutcomeUnknown();
                     retry(part, reason(response), applyLeaderHint(part, response.currentLeader(), endpoints));
+                } else if (BEFORE_APPEND.contains(error)) {
+                    rejectBatch(part, rejection(part, response));
                 } else {
+                    part.batch().markOutcomeUnknown();
                     rejectBatch(part, rejection(part, response));
                 }
             }
@@ -305,7 +322,8 @@ final class ProduceResponseHandler {
                 .refused(
                         error,
                         part.queue() + " rejected the record: " + error + ", "
-                                + (message == null ? error.defaultMessage() : message));
+                                + (message == null ? error.defaultMessage() : message)
+                                + (part.batch().mayBeWritten() ? " (the record may have been written)" : ""));
     }
 
     private static String reason(PartitionProduceResponse response) {

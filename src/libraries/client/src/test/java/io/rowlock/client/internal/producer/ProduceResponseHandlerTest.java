@@ -55,6 +55,9 @@ class ProduceResponseHandlerTest {
     @CsvSource({
         "NOT_LEADER_OR_FOLLOWER, true", // a leader that is deposed refuses what it has written, too
         "REQUEST_TIMED_OUT, true",
+        "UNKNOWN_SERVER_ERROR, true",
+        "POLICY_VIOLATION, true",
+        "INVALID_REQUEST, true",
         "MESSAGE_TOO_LARGE, false",
         "TOPIC_AUTHORIZATION_FAILED, false"
     })

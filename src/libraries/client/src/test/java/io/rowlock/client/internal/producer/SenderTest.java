@@ -24,9 +24,11 @@ import io.rowlock.testkit.SimRandom;
 import io.rowlock.testkit.SimScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -94,7 +96,7 @@ class SenderTest {
                 .iterator();
         List<Long> producers = new ArrayList<>();
         broker.others.put(ApiKey.PRODUCE, request -> {
-            producers.add(producerId((ProduceRequest) request));
+            producers.add(batch((ProduceRequest) request).producerId());
             return answer(new PartitionProduceResponse()
                     .setErrorCode(errors.next().code())
                     .setRecordErrors(List.of(new BatchIndexAndErrorMessage().setBatchIndex(0))));
@@ -108,10 +110,38 @@ class SenderTest {
         assertThat(producers).containsExactly(7L, 7L, 8L);
     }
 
-    private static long producerId(ProduceRequest request) {
+    /** The broker writes the first batch before it fails, and acknowledges a repeated sequence without writing. */
+    @ParameterizedTest
+    @ValueSource(shorts = {-1, 2, 7, 20, 42, 44, 45, 48, 56, 59, 120, 9_999})
+    void writesTheRecordAfterOneThatFailedBehindItsWrite(short error) {
+        AtomicLong lastId = new AtomicLong();
+        broker.others.put(
+                ApiKey.INIT_PRODUCER_ID,
+                request -> new InitProducerIdResponse().setProducerId(lastId.incrementAndGet()));
+        Set<List<Long>> sequences = new HashSet<>();
+        List<Long> written = new ArrayList<>();
+        broker.others.put(ApiKey.PRODUCE, request -> {
+            RecordBatch batch = batch((ProduceRequest) request);
+            boolean isFirst = written.isEmpty();
+            if (sequences.add(List.of(batch.producerId(), (long) batch.baseSequence()))) {
+                written.add(batch.maxTimestamp());
+            }
+            return answer(new PartitionProduceResponse().setErrorCode(isFirst ? error : 0));
+        });
+        Sender sender = new Sender(ProducerConfig.defaults(), client, cluster, loop);
+        sender.send(RECORD);
+        scheduler.advance(Duration.ofSeconds(10));
+        long timestamp = clock.wallMillis();
+        var next = sender.send(RECORD).toCompletableFuture();
+        scheduler.advance(Duration.ofSeconds(10));
+        assertThat(next).isCompleted();
+        assertThat(written).containsOnlyOnce(timestamp);
+    }
+
+    private static RecordBatch batch(ProduceRequest request) {
         BufferRecords records = (BufferRecords) Objects.requireNonNull(
                 request.topicData().get(0).partitionData().get(0).records());
-        return new RecordBatch(records.buffer()).producerId();
+        return new RecordBatch(records.buffer());
     }
 
     @Test
