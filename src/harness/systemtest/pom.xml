@@ -241,6 +241,11 @@
       <artifactId>rowlock-embedded</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.rowlock</groupId>
+      <artifactId>rowlock-positions</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Kafka's clients parse OAuth tokens with it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -6,6 +6,7 @@ import io.rowlock.broker.outbox.source.Sink.Position;
 import io.rowlock.broker.outbox.source.SinkChanges;
 import io.rowlock.broker.outbox.source.SinkChanges.Command;
 import io.rowlock.broker.outbox.source.SinkChanges.Parked;
+import io.rowlock.broker.outbox.source.SinkChanges.Reason;
 import io.rowlock.broker.outbox.source.SinkChanges.Row;
 import io.rowlock.broker.outbox.source.SinkRecord;
 import java.util.ArrayList;
@@ -50,7 +51,10 @@ final class SinkWrite {
                         String[]::new),
                 bind(
                         changes.parked(),
-                        each -> each.record() == null ? null : each.record().timestamp(),
+                        // Only a row with a timestamp can be retried.
+                        each -> each.record() == null || each.reason() == Reason.TOO_LARGE
+                                ? null
+                                : each.record().timestamp(),
                         Long[]::new),
                 "NULL, NULL",
                 parkedReasons());

@@ -1,19 +1,31 @@
 -- The nodes' functions for inboxes.
 
 -- Appends records to the lists of their keys. It never waits for a worker: if a key's last record is locked, the new one gets an after_id.
+-- A record that is too large leaves a placeholder, which holds its key: a row with a last_error, but without a value or an attempt.
 -- Returns 0, or null if sink_begin has rejected the write.
 CREATE OR REPLACE FUNCTION rowlock.sink_store_inbox(advanced rowlock.sink, parked rowlock.sink_record[], records rowlock.sink_record[])
 RETURNS integer LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp SET lock_timeout = '200ms' SET enable_seqscan = off
 SET enable_bitmapscan = off SET jit = off SET plan_cache_mode = force_generic_plan SET work_mem = '64MB' AS $$
+DECLARE
+    missing rowlock.sink_record[];
 BEGIN
     IF advanced.id IS NULL THEN
         RETURN NULL;
+    END IF;
+    IF cardinality(parked) > 0 THEN
+        -- An operator has already discarded the placeholders among the records that a replay reads again.
+        missing := ARRAY(SELECT r FROM unnest(parked) AS r WHERE r.reason = 'TOO_LARGE' AND r.k IS NOT NULL
+            AND NOT EXISTS (SELECT FROM rowlock.inbox_replay WHERE sink_id = advanced.id AND partition = r.p AND r.o < end_offset));
+        IF cardinality(missing) > 0 THEN
+            parked := ARRAY(SELECT r FROM unnest(parked) AS r WHERE (r.p, r.o) NOT IN (SELECT m.p, m.o FROM unnest(missing) AS m));
+            records := ARRAY(SELECT r FROM unnest(records || missing) AS r ORDER BY r.p, r.o);
+        END IF;
     END IF;
     IF EXISTS (SELECT FROM rowlock.inbox_replay WHERE sink_id = advanced.id) THEN
         records := rowlock.inbox_replayed(advanced.id, records, parked);
     END IF;
     WITH numbered AS MATERIALIZED (
-        SELECT nextval('rowlock.outbox_id') AS id, sha256(int8send(advanced.id) || k) AS hash, p, o, k, v, h, t FROM unnest(records)
+        SELECT nextval('rowlock.outbox_id') AS id, sha256(int8send(advanced.id) || k) AS hash, p, o, k, v, h, t, message FROM unnest(records)
     ), listed AS MATERIALIZED (
         SELECT *, CASE WHEN hash IS NOT NULL THEN lead(id) OVER same END AS next_id, hash IS NULL OR lag(id) OVER same IS NULL AS is_first,
             CASE WHEN lag(id) OVER same IS NULL THEN (
@@ -22,9 +34,11 @@ BEGIN
     ), linked AS MATERIALIZED (
         SELECT *, CASE WHEN last_id IS NOT NULL THEN rowlock.inbox_link(last_id, id) ELSE NOT is_first END AS is_linked FROM listed ORDER BY id
     )
-    INSERT INTO rowlock.inbox_record (id, sink_id, due, next_id, after_id, record_offset, record_millis, partition, size, key_hash, key, value, headers)
-    SELECT id, advanced.id, CASE WHEN NOT is_linked THEN clock_timestamp() END, next_id, CASE WHEN NOT is_linked THEN last_id END, o, t, p,
-        coalesce(octet_length(k), 0) + coalesce(octet_length(v), 0) + coalesce(octet_length(h), 0), hash, k, v, h::jsonb
+    INSERT INTO rowlock.inbox_record (id, sink_id, due, next_id, after_id, record_offset, record_millis, partition, size, key_hash, key, value, headers, last_error)
+    SELECT id, advanced.id, CASE WHEN is_linked THEN NULL WHEN message IS NULL THEN clock_timestamp() ELSE 'infinity' END, next_id,
+        CASE WHEN NOT is_linked THEN last_id END, o, coalesce(t, -1), p,
+        coalesce(octet_length(k), 0) + coalesce(octet_length(v), 0) + coalesce(octet_length(h), 0), hash, k, v, h::jsonb,
+        message || '. Apply it from the topic yourself, and then discard it'
     FROM linked;
     PERFORM rowlock.sink_park(advanced.id, parked, '{}');
     RETURN 0;

@@ -92,7 +92,8 @@ DECLARE
 BEGIN
     DELETE FROM rowlock.inbox_record WHERE id = head_id RETURNING next_id INTO successor;
     IF successor IS NOT NULL THEN
-        UPDATE rowlock.inbox_record SET due = clock_timestamp() WHERE id = successor;
+        -- Only a placeholder has an error before it is the first of its key.
+        UPDATE rowlock.inbox_record SET due = CASE WHEN last_error IS NULL THEN clock_timestamp() ELSE 'infinity' END WHERE id = successor;
     END IF;
     RETURN head_id IS NOT NULL;
 END
@@ -200,7 +201,7 @@ COMMENT ON FUNCTION rowlock.inbox_release IS 'Ends a reservation without a count
 CREATE OR REPLACE FUNCTION rowlock.inbox_dead_letter(box rowlock.inbox, head rowlock.inbox_record, error text) RETURNS boolean
 LANGUAGE plpgsql SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
-    added text[] := '{dead-letter-reason,dead-letter-topic,dead-letter-partition,dead-letter-offset}';
+    added text[] := '{dead-letter-reason,dead-letter-topic,dead-letter-partition,dead-letter-offset,dead-letter-group}';
 BEGIN
     INSERT INTO rowlock.outbox (size, role_name, topic, key, value, header_keys, header_values)
     SELECT bytes, (SELECT role_name FROM rowlock.sink WHERE id = box.sink_id), box.dead_letter_topic, head.key, head.value, names, contents FROM (
@@ -208,7 +209,8 @@ BEGIN
             + coalesce(octet_length(head.key), 0) + coalesce(octet_length(head.value), 0) AS bytes
         FROM (
             SELECT n, c FROM rowlock.outbox_headers(head.headers), unnest(header_keys, header_values) AS own (n, c) WHERE n <> ALL (added)
-            UNION ALL SELECT * FROM unnest(added, rowlock.utf8_bytes(ARRAY[error, box.topic, head.partition::text, head.record_offset::text]))
+            UNION ALL SELECT * FROM unnest(added, rowlock.utf8_bytes(
+                ARRAY[error, box.topic, head.partition::text, head.record_offset::text, coalesce(box.from_group, box.name)]))
         ) AS header) AS letter
     WHERE bytes <= 8388608 AND cardinality(names) <= 100000;
     RETURN FOUND;
@@ -278,11 +280,13 @@ LANGUAGE plpgsql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$
 DECLARE
     head rowlock.inbox_record := rowlock.inbox_lock(id, true);
 BEGIN
-    UPDATE rowlock.inbox_record AS r SET attempts = 0, crashes = 0, due = clock_timestamp(), is_reserved = false, is_abandoned = false WHERE r.id = head.id;
+    UPDATE rowlock.inbox_record AS r SET attempts = 0, crashes = 0, due = clock_timestamp(), is_reserved = false, is_abandoned = false
+    -- A placeholder has no value, so a worker would take it for a tombstone.
+    WHERE r.id = head.id AND NOT (due = 'infinity' AND attempts = 0);
     RETURN FOUND;
 END
 $$;
-COMMENT ON FUNCTION rowlock.retry_inbox_record IS 'Makes the first record of a key due, with all its attempts. False for any other id';
+COMMENT ON FUNCTION rowlock.retry_inbox_record IS 'Makes the first record of a key due, with all its attempts. False for any other id, and if it was too large';
 
 CREATE OR REPLACE FUNCTION rowlock.discard_inbox_record(id bigint) RETURNS boolean
 LANGUAGE sql SECURITY DEFINER SET search_path = pg_catalog, pg_temp AS $$

@@ -3,6 +3,8 @@ package io.rowlock.systemtest.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.positions.JdbcSession;
+import io.rowlock.positions.RelayWatch;
 import io.rowlock.sql.ExposedFunctions;
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.OutboxDatabase;
@@ -39,11 +41,29 @@ class DatabaseRoutineTest extends InboxFixture {
     void aChangedScriptHasANewRevisionAndKeepsLaterFunctions() {
         assertThat(InstallScript.REVISION + ": " + (InstallScript.text() + InstallScript.forCluster()).hashCode())
                 .as("Raise InstallScript.REVISION, and then update this text")
-                .isEqualTo("3: 441372043");
+                .isEqualTo("4: -38070178");
         assertThatThrownBy(() -> shop.own(
                         "CREATE OR REPLACE FUNCTION rowlock.sql_revision() RETURNS integer LANGUAGE sql AS 'SELECT 999';"
                                 + InstallScript.text()))
                 .hasMessageContaining("functions of a later release");
+    }
+
+    @Test
+    void anApplicationsRoleNoticesWhetherANodeServesItsDatabase() throws SQLException {
+        OutboxDatabase database = OutboxDatabase.create(postgres.access(), "unserved");
+        RelayWatch watch = RelayWatch.ofOutbox("channel receipts", System::nanoTime);
+        try (Connection connection = database.application().connect()) {
+            Wait.until("the watch reports a problem", () -> !JdbcSession.run(connection, watch::check));
+            assertThat(watch.problem())
+                    .contains("No node relays the outbox of channel receipts", "Attach the database");
+            assertThat(watch.seconds()).isPositive();
+
+            database.attachTo(broker, "unserved");
+
+            Wait.until("the problem ends", () -> JdbcSession.run(connection, watch::check));
+            assertThat(watch.problem()).isNull();
+            assertThat(watch.seconds()).isZero();
+        }
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.rowlock.systemtest.outbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,7 +12,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,8 +109,34 @@ class InboxTest extends InboxFixture {
 
         awaitTaken("dead", "a2");
         shop.await(
-                "SELECT encode(key || value || header_values[1] || header_values[2], 'escape') FROM rowlock.take('letters'), rowlock.outbox_headers(headers)",
-                "a1\\000bad");
+                "SELECT encode(key || value || header_values[1] || header_values[2] || header_values[array_position(header_keys, 'dead-letter-group')], 'escape')"
+                        + " FROM rowlock.take('letters'), rowlock.outbox_headers(headers)",
+                "a1\\000baddead");
+    }
+
+    @Test
+    void aRecordThatIsTooLargeHoldsItsKey() throws SQLException {
+        broker.createTopic("large", 1, Map.of("retention.ms", "-1", "max.message.bytes", "10000000"));
+        send("large", 0, 1, "a=1");
+        try (Producer<byte[], byte[]> producer =
+                Clients.producer(broker::bootstrapServers, Map.of("max.request.size", 10_000_000))) {
+            for (String key : List.of("a", "b")) {
+                Clients.done(producer.send(new ProducerRecord<>("large", key.getBytes(UTF_8), new byte[9_000_000])));
+            }
+        }
+        send("large", 0, 1, "a=3", "b=2");
+        shop.run("SELECT rowlock.open_inbox('large', 'large')");
+        awaitInbox("large", "records", "5");
+
+        awaitTaken("large", "a1");
+        assertThat(keys("large", "state, record_offset, rowlock.retry_inbox_record(id)"))
+                .containsExactly("held 1 f", "held 2 f");
+        assertThat(shop.query("SELECT id FROM rowlock.take('large')")).isEmpty();
+        awaitProblem("inbox-keys-held The inbox large .*9000001 bytes.*");
+
+        assertThat(keys("large", "rowlock.discard_inbox_record(id)")).containsOnly("t");
+        awaitTaken("large", "a3");
+        awaitTaken("large", "b2");
     }
 
     @Test

@@ -356,7 +356,14 @@ final class SinkPlan {
         }
         if (bytes > RECORD_BYTES_MAX) {
             String message = "The record has " + bytes + " bytes, but the limit is " + RECORD_BYTES_MAX;
-            changes.parked().add(Parked.at(partition, reader.offset(), Reason.TOO_LARGE, message));
+            // An inbox holds the record's key, so that later records do not take effect without this one.
+            byte[] key =
+                    mode == Sink.Mode.INBOX && length(reader.key()) <= RECORD_BYTES_MAX ? copy(reader.key()) : null;
+            memory += key == null ? 0 : key.length;
+            SinkRecord keyOnly = key == null
+                    ? null
+                    : new SinkRecord(partition, reader.offset(), reader.timestamp(), key, null, List.of());
+            changes.parked().add(new Parked(partition, reader.offset(), keyOnly, Reason.TOO_LARGE, message));
             return;
         }
         memory += bytes + OutboxRow.OBJECT_BYTES * (1L + reader.headers().size());
