@@ -10,11 +10,14 @@ import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
@@ -32,6 +35,9 @@ class QueueChannelTest {
         Map<String, String> config = IncomingConfig.ofRowlock(broker, attributes);
         config.remove("mp.messaging.incoming.in.heartbeat.interval.ms");
         config.remove("mp.messaging.incoming.in.value.deserializer");
+        if (!List.of(attributes).contains("auto.offset.reset")) {
+            config.remove("mp.messaging.incoming.in.auto.offset.reset");
+        }
         config.put("mp.messaging.incoming.in.group.id", group);
         config.put("mp.messaging.incoming.in.share-group", "true");
         config.put("mp.messaging.incoming.in.fetch.max.wait.ms", "50");
@@ -136,6 +142,129 @@ class QueueChannelTest {
             topics.write("topic", "alone");
             assertThat(topics.readValues("dead-letter-topic-in", 6))
                     .containsExactlyInAnyOrder("no", "nor this", "nor", "any", "other", "alone");
+        }
+    }
+
+    /** Processes a list of jobs as a whole, or not at all. */
+    @ApplicationScoped
+    static class FailingWorker {
+        private final List<String> done = new CopyOnWriteArrayList<>();
+        private final AtomicInteger calls = new AtomicInteger();
+        private volatile Consumer<List<String>> check = jobs -> {};
+
+        @Incoming("in")
+        @Blocking
+        void work(List<String> jobs) {
+            calls.incrementAndGet();
+            check.accept(jobs);
+            done.addAll(jobs);
+        }
+
+        void checkWith(Consumer<List<String>> failing) {
+            check = failing;
+        }
+
+        int calls() {
+            return calls.get();
+        }
+
+        List<String> done() {
+            return done;
+        }
+    }
+
+    private static RuntimeException readOnly() {
+        return new IllegalStateException(new SQLException("cannot execute INSERT in a read-only transaction", "25006"));
+    }
+
+    @Test
+    void aFailedBatchGivesUpOnlyTheFailingRecord(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        try (Application application = Application.start(
+                queue(broker, "batch", "true", "failure-strategy", "dead-letter-queue"), FailingWorker.class)) {
+            FailingWorker worker = application.bean(FailingWorker.class);
+            worker.checkWith(jobs -> {
+                if (jobs.contains("77")) {
+                    throw broken;
+                }
+            });
+
+            topics.write("topic", Topics.numbers(0, 200));
+
+            assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly("77");
+            topics.awaitDrained(group);
+            assertThat(worker.done()).hasSize(199).doesNotHaveDuplicates().doesNotContain("77");
+        }
+    }
+
+    @Test
+    void aBatchWaitsForItsDatabase(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        try (Application application = Application.start(
+                queue(broker, "batch", "true", "failure-strategy", "dead-letter-queue"), FailingWorker.class)) {
+            FailingWorker worker = application.bean(FailingWorker.class);
+            worker.checkWith(jobs -> {
+                throw readOnly();
+            });
+            topics.write("topic", Topics.numbers(0, 100));
+            Wait.until(
+                    "the health check names the cause",
+                    () -> application.liveness().contains("read-only"));
+
+            worker.checkWith(jobs -> {});
+
+            topics.awaitDrained(group);
+            assertThat(worker.done()).containsExactlyInAnyOrder(Topics.numbers(0, 100));
+            assertThat(application.isAlive()).isTrue();
+        }
+    }
+
+    @Test
+    void anUnavailableDatabaseIsNoAttemptAndCausesNoDeadLetter(EmbeddedBroker broker) throws Exception {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "job");
+
+        try (Application application =
+                Application.start(queue(broker, "failure-strategy", "dead-letter-queue"), Reader.class)) {
+            Reader reader = application.bean(Reader.class);
+            for (int failures = 0; failures < 3; failures++) {
+                Wait.result(reader.next().nack(readOnly()));
+            }
+
+            Message<Object> last = reader.next();
+            assertThat(offsetAndCount(last)).isEqualTo("0#1");
+            Wait.result(last.ack());
+            topics.awaitDrained(group);
+        }
+    }
+
+    @Test
+    void anErrorFailsTheChannel(EmbeddedBroker broker) {
+        try (Application application =
+                Application.start(queue(broker, "batch", "true", "failure-strategy", "ignore"), FailingWorker.class)) {
+            FailingWorker worker = application.bean(FailingWorker.class);
+            worker.checkWith(jobs -> {
+                throw new OutOfMemoryError("simulated");
+            });
+
+            new Topics(broker).write("topic", "job");
+
+            Wait.until("the channel is not live", () -> !application.isAlive());
+            assertThat(application.liveness()).contains("OutOfMemoryError");
+            assertThat(worker.calls()).isOne();
+        }
+    }
+
+    @Test
+    void anExplicitLatestSkipsTheExistingRecords(EmbeddedBroker broker) throws Exception {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "old");
+
+        try (Application application = Application.start(queue(broker, "auto.offset.reset", "latest"), Reader.class)) {
+            topics.awaitDrained(group);
+            topics.write("topic", "new");
+
+            assertThat(offsetAndCount(application.bean(Reader.class).next())).isEqualTo("1#1");
         }
     }
 

@@ -12,6 +12,7 @@ import io.rowlock.protocol.ApiKey;
 import io.rowlock.protocol.ApiMessage;
 import io.rowlock.protocol.BufferRecords;
 import io.rowlock.protocol.ErrorCode;
+import io.rowlock.protocol.message.DescribeConfigsResponse;
 import io.rowlock.protocol.message.ShareAcknowledgeRequest;
 import io.rowlock.protocol.message.ShareAcknowledgeResponse;
 import io.rowlock.protocol.message.ShareAcknowledgeResponse.ShareAcknowledgeTopicResponse;
@@ -34,7 +35,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Tests how many records a share consumer acquires and how long it holds them, against a leader with endless records. */
+/** Tests how many records a share consumer acquires and how long it holds them, against a leader with endless records. The
+ * consumer may not describe its group's settings. */
 class ShareLocksTest extends SimulatedGroup {
 
     private static final List<String> TYPES = List.of("gap", "accept", "release", "reject", "renew");
@@ -47,6 +49,10 @@ class ShareLocksTest extends SimulatedGroup {
     private long nextOffset;
     private short deliveryCount = 1;
     private boolean corruptsNext;
+    private int recordBytes = 1;
+    private CompressionType compression = CompressionType.NONE;
+    private ShareConsumerConfig config =
+            ShareConsumerConfig.inGroup("group").withAcquiredMax(20).withRenewalLimit(Duration.ofSeconds(35));
 
     private ShareConsumer start() {
         broker.others.put(
@@ -58,14 +64,15 @@ class ShareLocksTest extends SimulatedGroup {
                                 .setTopicPartitions(List.of(new TopicPartitions()
                                         .setTopicId(broker.topicId)
                                         .setPartitions(List.of(0))))));
+        broker.others.put(
+                ApiKey.DESCRIBE_CONFIGS,
+                request -> new DescribeConfigsResponse()
+                        .setResults(List.of(new DescribeConfigsResponse.DescribeConfigsResult()
+                                .setErrorCode(ErrorCode.GROUP_AUTHORIZATION_FAILED.code()))));
         broker.others.put(ApiKey.SHARE_FETCH, request -> fetch((ShareFetchRequest) request));
         broker.others.put(ApiKey.SHARE_ACKNOWLEDGE, request -> acknowledge((ShareAcknowledgeRequest) request));
-        ShareConsumer consumer = new ShareConsumerLoop(
-                ShareConsumerConfig.inGroup("group").withAcquiredMax(20).withRenewalLimit(Duration.ofSeconds(35)),
-                new Subscription.Topics(Set.of(FakeBroker.TOPIC)),
-                client,
-                cluster,
-                loop);
+        ShareConsumer consumer =
+                new ShareConsumerLoop(config, new Subscription.Topics(Set.of(FakeBroker.TOPIC)), client, cluster, loop);
         consumer.records().subscribe().withSubscriber(subscriber);
         scheduler.advance(SECOND);
         return consumer;
@@ -73,10 +80,10 @@ class ShareLocksTest extends SimulatedGroup {
 
     private ApiMessage fetch(ShareFetchRequest request) {
         fetchSizes.add(request.maxRecords());
-        RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE).baseOffset(nextOffset);
+        RecordBatchBuilder builder = new RecordBatchBuilder(compression).baseOffset(nextOffset);
         // The batch has one more record than is acquired.
         for (int i = 0; i <= request.maxRecords(); i++) {
-            builder.add(0, null, new byte[1]);
+            builder.add(0, null, new byte[recordBytes]);
         }
         ByteBuf batch = builder.build();
         if (corruptsNext) {
@@ -195,5 +202,79 @@ class ShareLocksTest extends SimulatedGroup {
         assertThat(closed).isCompleted();
         assertThat(acknowledged).containsExactly("accept 0-0");
         subscriber.assertCompleted();
+    }
+
+    @Test
+    void aChoiceThatCannotBeStoredFailsTheConsumer() {
+        config = config.withAutoOffsetReset(OffsetReset.LATEST);
+        start();
+
+        assertThat(subscriber.getFailure()).hasMessageContaining("Allow DescribeConfigs and AlterConfigs");
+    }
+
+    @Test
+    void aPostponedRecordStaysLockedForHoursAndIsNotReleased() {
+        ShareConsumer consumer = start();
+        AcquiredRecord first = subscriber.getLastItem();
+
+        assertThat(consumer.postpone(List.of(first), Duration.ofHours(2)).subscribeAsCompletionStage())
+                .isNotCompletedExceptionally();
+        scheduler.advance(Duration.ofHours(2));
+        subscriber.request(1);
+        scheduler.advance(SECOND);
+        CompletableFuture<Void> accepted = acceptLast();
+        scheduler.advance(SECOND);
+
+        assertThat(subscriber.getLastItem()).isSameAs(first);
+        assertThat(accepted).isCompleted();
+        assertThat(acknowledged).contains("accept 0-0").doesNotContain("release 0-0");
+    }
+
+    @Test
+    void postponedRecordsTakeTurnsWithNewOnes() {
+        ShareConsumer consumer = start();
+        subscriber.request(4);
+        scheduler.advance(SECOND);
+        subscriber
+                .getItems()
+                .forEach(each -> consumer.postpone(List.of(each), Duration.ZERO).subscribeAsCompletionStage());
+        scheduler.advance(SECOND);
+
+        for (int i = 0; i < 4; i++) {
+            subscriber.request(1);
+            scheduler.advance(Duration.ofMillis(200));
+        }
+
+        assertThat(subscriber.getItems().subList(5, 9))
+                .extracting(each -> each.record().offset())
+                .containsExactly(0L, 5L, 1L, 6L);
+    }
+
+    @Test
+    void theDecodedSizeLimitsTheAcquiredRecords() {
+        recordBytes = 1_000;
+        compression = CompressionType.GZIP;
+        config = config.withFetch(FetchConfig.defaults().withBufferBytes(5_000));
+        start();
+
+        subscriber.request(100);
+        scheduler.advance(SECOND);
+        assertThat(nextOffset).isEqualTo(5);
+
+        assertThat(acceptLast()).isNotCompletedExceptionally();
+        scheduler.advance(SECOND);
+        assertThat(nextOffset).isEqualTo(6);
+    }
+
+    @Test
+    void closingReleasesNothingBecauseTheEndOfTheSessionIsNoAttempt() {
+        ShareConsumer consumer = start();
+        process(50, Duration.ofMillis(3));
+
+        CompletableFuture<Void> closed = consumer.close(Duration.ofSeconds(5)).subscribeAsCompletionStage();
+        scheduler.advance(Duration.ofSeconds(6));
+
+        assertThat(closed).isCompleted();
+        assertThat(acknowledged).noneMatch(each -> each.startsWith("release"));
     }
 }

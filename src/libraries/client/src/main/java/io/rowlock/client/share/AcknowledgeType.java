@@ -6,6 +6,6 @@ public enum AcknowledgeType {
     ACCEPT,
     /** The record is delivered again, to any member, until it reaches the group's delivery limit. */
     RELEASE,
-    /** The record cannot be processed, and is not delivered again. It goes to the group's dead-letter topic, if there is one. */
+    /** The record cannot be processed, and is not delivered again. It goes to the group's dead-letter topic. */
     REJECT
 }

@@ -9,13 +9,14 @@ import java.time.Duration;
  * The settings of a {@link ShareConsumer}.
  *
  * <p>The start offset and the isolation level are settings of the group: {@code share.auto.offset.reset} and {@code
- * share.isolation.level}. For {@code EARLIEST} or {@code READ_COMMITTED}, the consumer stores the setting before it fetches, unless the
- * group has its own value. That needs the group's ACLs {@code DescribeConfigs} and, the first time, {@code AlterConfigs}.
+ * share.isolation.level}. If the broker's default differs from the consumer's value, the consumer stores that before it fetches, unless the
+ * group has its own value. That needs the group's ACLs {@code DescribeConfigs} and, the first time, {@code AlterConfigs}. {@code EARLIEST} and
+ * {@code READ_COMMITTED} are Rowlock's defaults, and need no such rights there.
  *
  * @param groupId must not be the id of a consumer group
- * @param autoOffsetReset where the group starts in a partition that it has never read. {@code LATEST} leaves the choice to the group
- * @param isolationLevel {@code READ_UNCOMMITTED} leaves the choice to the group
- * @param fetch only its {@code minBytes}, {@code maxBytes} and {@code maxWait} apply
+ * @param autoOffsetReset where the group starts in a partition that it has never read
+ * @param isolationLevel whether the group receives the records of open and aborted transactions
+ * @param fetch its {@code partitionMaxBytes} does not apply. {@code bufferBytes} limits the decoded size of the records that are not acknowledged
  * @param acquiredMax the limit on acquired records that are not acknowledged. Each further leader may add 1 record
  * @param renewalLimit how long the consumer renews a record's lock automatically; zero for never
  */
@@ -43,12 +44,12 @@ public record ShareConsumerConfig(
         }
     }
 
-    /** Returns the defaults: the group's own settings, up to 500 acquired records, and renewal for 1 minute. */
+    /** Returns the defaults: all committed records from the earliest on, up to 500 acquired records, and renewal for 1 minute. */
     public static ShareConsumerConfig inGroup(String groupId) {
         return new ShareConsumerConfig(
                 groupId,
-                OffsetReset.LATEST,
-                IsolationLevel.READ_UNCOMMITTED,
+                OffsetReset.EARLIEST,
+                IsolationLevel.READ_COMMITTED,
                 FetchConfig.defaults(),
                 ACQUIRED_MAX,
                 Duration.ofMinutes(1));

@@ -97,7 +97,7 @@ public final class QueueChannel implements Inbound {
                 config, settings.consumer().groupId(), decoder, addsSmallRyeMetadata, telemetry, context);
         health = new ChannelHealth(config, client);
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
-        outcomes = new QueueOutcomes(name, settings, decoder, failures, metrics, this::fail);
+        outcomes = new QueueOutcomes(name, consumer, settings, decoder, failures, metrics, this::fail);
         periodicCheck = Timers.SCHEDULER.scheduleWithFixedDelay(
                 this::checkOldest, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -107,7 +107,9 @@ public final class QueueChannel implements Inbound {
         Multi<List<AcquiredRecord>> batches =
                 consumer.batches(isBatch ? settings.consumer().acquiredMax() : 1);
         return batches.onItem()
-                .<Message<?>>transformToUniAndConcatenate(this::message)
+                .<Message<?>>transformToUniAndConcatenate(records -> outcomes.awaitTurn(records)
+                        .chain(isOpen ->
+                                isOpen ? message(records) : Uni.createFrom().nullItem()))
                 .onFailure()
                 .invoke(this::fail)
                 .onCompletion()
@@ -122,9 +124,9 @@ public final class QueueChannel implements Inbound {
                 : Uni.createFrom().item(() -> decoder::decode);
         return decoding.emitOn(context)
                 .chain(decoded -> Multi.createFrom()
-                        .iterable(records)
+                        .iterable(outcomes.begin(records))
                         .onItem()
-                        .transformToUniAndConcatenate(record -> message(record, decoded))
+                        .transformToUniAndConcatenate(message -> message(message, decoded))
                         .collect()
                         .asList())
                 .map(all -> all.isEmpty() ? null : combine(all));
@@ -139,17 +141,16 @@ public final class QueueChannel implements Inbound {
     }
 
     private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(
-            AcquiredRecord acquired, Function<IncomingRecord, Decoded> decoded) {
-        InProcess message = outcomes.begin(acquired);
-        IncomingRecord record = acquired.record();
+            InProcess message, Function<IncomingRecord, Decoded> decoded) {
+        IncomingRecord record = message.acquired.record();
         try {
             return Uni.createFrom()
                     .item(factory.message(
                             record, decoded.apply(record), null, List.of(message.choice), message::ack, message::nack));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // A failure strategy that fails has stopped the channel.
             return Uni.createFrom()
-                    .completionStage(message.unreadable(e))
+                    .completionStage(message.unreadable(e, null))
                     .onFailure()
                     .recoverWithUni(Uni.createFrom().nothing())
                     .emitOn(context)
@@ -164,7 +165,7 @@ public final class QueueChannel implements Inbound {
         if (oldest == null
                 || limit.isZero()
                 || Duration.ofNanos(metrics.now() - oldest.startNanos).compareTo(limit) < 0) {
-            health.warning(null);
+            health.warning(outcomes.outage());
         } else if (oldest != lastWarned) {
             lastWarned = oldest;
             String text =
@@ -184,6 +185,7 @@ public final class QueueChannel implements Inbound {
         if (hasFailed.compareAndSet(false, true)) {
             LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", why);
             health.markFailed(why);
+            outcomes.beginStop();
             consumer.close(grace)
                     .subscribe()
                     .with(

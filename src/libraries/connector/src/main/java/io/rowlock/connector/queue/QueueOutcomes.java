@@ -1,54 +1,112 @@
 package io.rowlock.connector.queue;
 
+import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.share.AcknowledgeType;
 import io.rowlock.client.share.AcquiredRecord;
+import io.rowlock.client.share.ShareConsumer;
 import io.rowlock.connector.ShareGroupAcknowledgement;
 import io.rowlock.connector.fault.FailureStrategy;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.positions.JvmExit;
+import io.rowlock.positions.Positions;
+import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Uni;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks a queue's messages in process, and turns their acks and nacks into acknowledgements. Thread-safe. */
+/**
+ * Tracks a queue's messages in process, and turns their acks and nacks into acknowledgements. A failure counts only if it belongs to one
+ * record. After a stop, an outage of the database or the failure of a batch, the records stay locked and are emitted again. Thread-safe.
+ */
 final class QueueOutcomes {
 
     private static final System.Logger LOG = System.getLogger(QueueOutcomes.class.getName());
+
+    private static final int CAUSES_MAX = 100;
+
+    /** The consumer closes long before. */
+    private static final Duration STOP_DELAY = Duration.ofMinutes(1);
 
     /** One message in process. Only its first ack or nack counts. */
     final class InProcess {
 
         final ShareGroupAcknowledgement choice = new ShareGroupAcknowledgement();
         final long startNanos = metrics.now();
-        private final AcquiredRecord acquired;
+        final AcquiredRecord acquired;
 
-        private InProcess(AcquiredRecord acquired) {
+        /** The messages that the method receives in one call, including this one. */
+        private final List<InProcess> batch;
+
+        private InProcess(AcquiredRecord acquired, List<InProcess> batch) {
             this.acquired = acquired;
+            this.batch = batch;
         }
 
         CompletionStage<Void> ack(@Nullable Metadata metadata) {
+            pause.reset();
+            lastOutage = null;
             return end(chosen(metadata).orElse(AcknowledgeType.ACCEPT), null, metadata);
         }
 
         CompletionStage<Void> nack(Throwable reason, @Nullable Metadata metadata) {
-            AcknowledgeType byDefault =
-                    decoder.unreadableRecord(reason) == null ? settings.onNack() : settings.onUnreadable();
-            return end(chosen(metadata).orElse(isStopping() ? AcknowledgeType.RELEASE : byDefault), reason, metadata);
+            if (!inProcess.contains(this)) {
+                return CompletableFuture.completedFuture(null);
+            }
+            if (failsChannel(reason)) {
+                return end(AcknowledgeType.RELEASE, reason, metadata);
+            }
+            Optional<AcknowledgeType> chosen = chosen(metadata);
+            if (chosen.isPresent()) {
+                return end(chosen.get(), reason, metadata);
+            }
+            if (isUnreadable(reason)) {
+                return unreadable(reason, metadata);
+            }
+            Blockage before = outages.get(acquired);
+            int earlierAttempts = acquired.deliveryCount() - 1 + (before == null ? 0 : before.ownFailures());
+            if (isStopping() || SqlFailures.isTransient(reason, earlierAttempts)) {
+                waitForOutage(take(batch, reason), before, reason);
+            } else if (batch.stream().filter(inProcess::contains).limit(2).count() > 1) {
+                split(take(batch, reason), reason);
+            }
+            return end(settings.onNack(), reason, metadata);
         }
 
-        /** Ends a record for which no message could be created. */
-        CompletionStage<Void> unreadable(Throwable reason) {
-            return end(isStopping() ? AcknowledgeType.RELEASE : settings.onUnreadable(), reason, null);
+        private boolean isUnreadable(Throwable reason) {
+            IncomingRecord unreadable = decoder.unreadableRecord(reason);
+            return unreadable != null
+                    && unreadable.offset() == acquired.record().offset()
+                    && unreadable.topicPartition().equals(acquired.record().topicPartition());
+        }
+
+        /** Ends a record that cannot be deserialized. */
+        CompletionStage<Void> unreadable(Throwable reason, @Nullable Metadata metadata) {
+            if (failsChannel(reason)) {
+                return end(AcknowledgeType.RELEASE, reason, metadata);
+            }
+            if (isStopping()) {
+                waitForOutage(take(List.of(this), reason), null, reason);
+            }
+            return end(settings.onUnreadable(), reason, metadata);
         }
 
         private Optional<AcknowledgeType> chosen(@Nullable Metadata metadata) {
@@ -62,6 +120,7 @@ final class QueueOutcomes {
         private CompletionStage<Void> end(
                 AcknowledgeType type, @Nullable Throwable reason, @Nullable Metadata metadata) {
             if (inProcess.remove(this)) {
+                outages.remove(acquired);
                 metrics.processingEnded(acquired.record().topic(), startNanos, reason);
                 if (type == AcknowledgeType.REJECT && settings.hasFailureStrategy()) {
                     return reject(
@@ -116,22 +175,31 @@ final class QueueOutcomes {
     }
 
     private final String channel;
+    private final ShareConsumer consumer;
     private final QueueSettings settings;
     private final RecordDecoder decoder;
     private final FailureStrategy failures;
     private final ChannelMetrics metrics;
     private final Consumer<Throwable> failChannel;
     private final Set<InProcess> inProcess = ConcurrentHashMap.newKeySet();
+    private final OutagePause pause = new OutagePause();
+
+    /** By the first record of each batch that waits for its database. The keys are weak, because a lost lock is not reported. */
+    private final Map<AcquiredRecord, Blockage> outages = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private volatile @Nullable Blockage lastOutage;
     private volatile boolean isClosing;
 
     QueueOutcomes(
             String channel,
+            ShareConsumer consumer,
             QueueSettings settings,
             RecordDecoder decoder,
             FailureStrategy failures,
             ChannelMetrics metrics,
             Consumer<Throwable> failChannel) {
         this.channel = channel;
+        this.consumer = consumer;
         this.settings = settings;
         this.decoder = decoder;
         this.failures = failures;
@@ -143,11 +211,92 @@ final class QueueOutcomes {
         return type.name().toLowerCase(Locale.ROOT);
     }
 
-    InProcess begin(AcquiredRecord acquired) {
-        InProcess begun = new InProcess(acquired);
-        inProcess.add(begun);
-        metrics.processingStarted();
-        return begun;
+    /** Completes with true when these records may be processed, or with false if the channel stops first. */
+    Uni<Boolean> awaitTurn(List<AcquiredRecord> records) {
+        return pause.await()
+                .onCancellation()
+                .invoke(() -> postpone(records, Duration.ZERO))
+                .map(ended -> {
+                    if (isClosing) {
+                        postpone(records, STOP_DELAY);
+                        return false;
+                    }
+                    return true;
+                });
+    }
+
+    /** Begins the records of one call of the method. */
+    List<InProcess> begin(List<AcquiredRecord> records) {
+        List<InProcess> batch = new ArrayList<>();
+        records.forEach(record -> batch.add(new InProcess(record, batch)));
+        for (InProcess each : batch) {
+            inProcess.add(each);
+            metrics.processingStarted();
+        }
+        return batch;
+    }
+
+    /** After an error such as {@link OutOfMemoryError}, the JVM may be broken. The attempt counts, because the record may be the cause. */
+    private boolean failsChannel(Throwable reason) {
+        Optional<Throwable> error = Stream.iterate(reason, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .filter(Error.class::isInstance)
+                .findFirst();
+        error.ifPresent(failChannel);
+        return error.isPresent();
+    }
+
+    /** Ends those of the messages that are in process, without an acknowledgement. Their own nacks then have no effect. */
+    private List<AcquiredRecord> take(List<InProcess> messages, Throwable reason) {
+        List<AcquiredRecord> taken = new ArrayList<>();
+        for (InProcess each : messages) {
+            if (inProcess.remove(each)) {
+                metrics.processingEnded(each.acquired.record().topic(), each.startNanos, reason);
+                taken.add(each.acquired);
+            }
+        }
+        return taken;
+    }
+
+    private void waitForOutage(List<AcquiredRecord> records, @Nullable Blockage before, Throwable reason) {
+        if (records.isEmpty()) {
+            return;
+        }
+        IncomingRecord first = records.get(0).record();
+        Blockage blockage = Blockage.after(before, first.topicPartition(), first.offset(), reason);
+        outages.put(records.get(0), blockage);
+        lastOutage = blockage;
+        pause.onFailure();
+        LOG.log(
+                Level.WARNING,
+                "Channel {0} processes {1} again, and the attempt does not count: {2}",
+                channel,
+                first,
+                blockage.cause());
+        postpone(records, Duration.ofMillis(Positions.backoffMillis(blockage.attempts())));
+    }
+
+    /** Emits both halves again, until the failing record is alone. */
+    private void split(List<AcquiredRecord> records, Throwable reason) {
+        LOG.log(Level.INFO, "Channel {0} splits a failed batch of {1} records: {2}", channel, records.size(), reason);
+        postpone(records.subList(0, records.size() / 2), Duration.ZERO);
+        postpone(records.subList(records.size() / 2, records.size()), Duration.ZERO);
+    }
+
+    private void postpone(List<AcquiredRecord> records, Duration delay) {
+        consumer.postpone(records, delay)
+                .subscribe()
+                .with(
+                        done -> {},
+                        failure ->
+                                LOG.log(Level.WARNING, "Channel " + channel + " failed to postpone records", failure));
+    }
+
+    /** Describes the failure for which records wait, or returns null if a message has succeeded since. */
+    @Nullable
+    String outage() {
+        Blockage last = lastOutage;
+        return last == null || outages.isEmpty() ? null : "records wait for the database: " + last;
     }
 
     /** Returns null if no message is in process. */
@@ -162,6 +311,7 @@ final class QueueOutcomes {
     /** From now on, a failure is not the record's, and returns it to the queue. */
     void beginStop() {
         isClosing = true;
+        pause.reset();
     }
 
     private boolean isStopping() {

@@ -1,6 +1,8 @@
 package io.rowlock.connector.queue;
 
 import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.IsolationLevel;
+import io.rowlock.client.OffsetReset;
 import io.rowlock.client.share.AcknowledgeType;
 import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
@@ -65,8 +67,8 @@ public record QueueSettings(
         ConsumerConfig common = ClientConfigMapper.consumer(config);
         return new ShareConsumerConfig(
                 group,
-                common.autoOffsetReset(),
-                common.isolationLevel(),
+                attributes.get("auto.offset.reset").isPresent() ? common.autoOffsetReset() : OffsetReset.EARLIEST,
+                attributes.get("isolation.level").isPresent() ? common.isolationLevel() : IsolationLevel.READ_COMMITTED,
                 common.fetch(),
                 config.getMaxPollRecords(),
                 Duration.ofMillis(Long.parseLong(limit)));

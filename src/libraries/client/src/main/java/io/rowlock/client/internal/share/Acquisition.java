@@ -27,7 +27,9 @@ final class Acquisition {
     private final TreeMap<Long, AcquiredRecords> ranges = new TreeMap<>();
     private final List<RecordBatch> batches = new ArrayList<>();
     private final List<IncomingRecord> records = new ArrayList<>();
-    private boolean isCorrupt;
+
+    /** Whether acquired records are missing from {@link #records}, because they are corrupt or did not fit. */
+    private boolean isIncomplete;
 
     /** @param data its records must stay retained until {@link #decode} has run */
     Acquisition(TopicIdPartition id, TopicPartition partition, PartitionData data) {
@@ -63,9 +65,18 @@ final class Acquisition {
         return batches.stream().anyMatch(batch -> batch.compressionType() != CompressionType.NONE);
     }
 
-    /** May run on any thread. */
-    void decode() {
+    /**
+     * Decodes batches until they have filled the room, which compressed ones can exceed many times. May run on any thread.
+     *
+     * @return the bytes that are left
+     */
+    long decode(long roomBytes) {
+        long room = roomBytes;
         for (RecordBatch batch : batches) {
+            if (room <= 0) {
+                isIncomplete = true;
+                break;
+            }
             int before = records.size();
             try {
                 if (!batch.hasValidCrc()) {
@@ -77,11 +88,15 @@ final class Acquisition {
                 records.subList(before, records.size()).clear();
                 markCorrupt(String.valueOf(e.getMessage()));
             }
+            room -= records.subList(before, records.size()).stream()
+                    .mapToLong(Delivery::sizeOf)
+                    .sum();
         }
+        return room;
     }
 
     private void markCorrupt(String reason) {
-        isCorrupt = true;
+        isIncomplete = true;
         LOG.log(System.Logger.Level.WARNING, "Releasing unreadable records of {0}: {1}", decoder.partition(), reason);
     }
 
@@ -97,9 +112,9 @@ final class Acquisition {
         return records;
     }
 
-    /** Acknowledges the acquired offsets that have no record. If a batch was corrupt, they are released instead. */
+    /** Acknowledges the acquired offsets that have no record. If records are missing, they are released instead. */
     List<Acknowledgement> gaps(long deadlineNanos) {
-        byte type = isCorrupt ? Acknowledgement.RELEASE : Acknowledgement.GAP;
+        byte type = isIncomplete ? Acknowledgement.RELEASE : Acknowledgement.GAP;
         List<Acknowledgement> gaps = new ArrayList<>();
         int next = 0;
         for (AcquiredRecords range : ranges.values()) {

@@ -1,6 +1,7 @@
 package io.rowlock.client.internal.share;
 
 import io.rowlock.client.IncomingRecord;
+import io.rowlock.client.RecordHeader;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.internal.group.TopicIdPartition;
 import io.rowlock.client.share.AcknowledgeType;
@@ -15,6 +16,7 @@ final class Delivery implements AcquiredRecord {
     final TopicIdPartition partition;
     final ShareSession session;
     final long acquiredNanos;
+    final long bytes;
     /** When the response that started or renewed the lock arrived. The broker's lock therefore never lasts longer than the client's. */
     long lockedNanos;
 
@@ -39,8 +41,22 @@ final class Delivery implements AcquiredRecord {
         this.session = session;
         this.owner = owner;
         this.loop = loop;
+        this.bytes = sizeOf(record);
         this.acquiredNanos = loop.now();
         this.lockedNanos = acquiredNanos;
+    }
+
+    /** The size of a record's key, value and headers. */
+    static long sizeOf(IncomingRecord record) {
+        long size = length(record.key()) + length(record.value());
+        for (RecordHeader header : record.headers()) {
+            size += header.name().length() + length(header.value());
+        }
+        return size;
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
     }
 
     /** Queues an acknowledgement in the session that acquired the record. */

@@ -1,8 +1,6 @@
 package io.rowlock.client.internal.share;
 
 import io.rowlock.client.ClientConfig;
-import io.rowlock.client.IsolationLevel;
-import io.rowlock.client.OffsetReset;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.network.BrokerConnection;
@@ -19,6 +17,7 @@ import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsRe
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.rowlock.protocol.message.IncrementalAlterConfigsResponse;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +35,10 @@ final class GroupSettings {
     private static final byte GROUP_RESOURCE = 32;
     private static final byte GROUP_SOURCE = 8;
 
+    /** Rowlock's defaults, and not Kafka's. */
+    private static final Map<String, String> DEFAULTS =
+            Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed");
+
     private final String groupId;
     private final ClientConfig client;
     private final Map<String, String> wanted = new TreeMap<>();
@@ -43,12 +46,8 @@ final class GroupSettings {
     GroupSettings(ShareConsumerConfig config, ClientConfig client) {
         this.groupId = config.groupId();
         this.client = client;
-        if (config.autoOffsetReset() == OffsetReset.EARLIEST) {
-            wanted.put("share.auto.offset.reset", "earliest");
-        }
-        if (config.isolationLevel() == IsolationLevel.READ_COMMITTED) {
-            wanted.put("share.isolation.level", "read_committed");
-        }
+        wanted.put("share.auto.offset.reset", config.autoOffsetReset().name().toLowerCase(Locale.ROOT));
+        wanted.put("share.isolation.level", config.isolationLevel().name().toLowerCase(Locale.ROOT));
     }
 
     /**
@@ -71,6 +70,15 @@ final class GroupSettings {
     }
 
     private Map<String, String> missing(DescribeConfigsResult result) {
+        if (result.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code() && wanted.equals(DEFAULTS)) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Without DescribeConfigs on share group {0}, this consumer relies on its settings {1}. They are the defaults of Rowlock, but not of Kafka",
+                    groupId,
+                    wanted);
+            wanted.clear();
+            return Map.of();
+        }
         check(result.errorCode(), result.errorMessage());
         Map<String, String> missing = new TreeMap<>(wanted);
         for (DescribeConfigsResourceResult setting : result.configs()) {
@@ -79,7 +87,9 @@ final class GroupSettings {
                 missing.remove(setting.name());
             } else if (value != null && setting.configSource() == GROUP_SOURCE) {
                 LOG.log(
-                        System.Logger.Level.WARNING,
+                        value.equals(DEFAULTS.get(setting.name()))
+                                ? System.Logger.Level.INFO
+                                : System.Logger.Level.WARNING,
                         "Share group {0} has the setting {1}={2}, which overrides this consumer''s {3}",
                         groupId,
                         setting.name(),

@@ -5,14 +5,17 @@ import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.ClientLoop;
 import io.rowlock.client.share.AcknowledgeType;
 import io.rowlock.client.share.AcquiredRecord;
+import io.rowlock.client.share.ShareConsumer;
 import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.protocol.ErrorCode;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,9 +45,24 @@ final class HeldRecords {
     private final Set<Delivery> held = new LinkedHashSet<>();
     /** The part of {@link #held} that is not delivered yet. */
     private final Set<Delivery> waiting = new LinkedHashSet<>();
+    /** The part of {@link #held} that the application has postponed, and that is not delivered again yet. */
+    private final Set<Delivery> postponed = new HashSet<>();
+
+    /** The postponed records whose delay has passed, as the application has grouped them. */
+    private final Deque<List<Delivery>> due = new ArrayDeque<>();
+
     /** The delivery times of recently finished records. */
     private final PriorityQueue<Long> finished = new PriorityQueue<>();
 
+    private long heldBytes;
+
+    /** The average size of the records that were acquired last. */
+    private long recordBytes = 1;
+
+    /** Postponed records take turns with new ones, so that records which keep failing do not starve the others. */
+    private boolean isNewNext;
+
+    private boolean isStopping;
     private boolean isCheckScheduled;
 
     /** @param wake runs when a record is no longer held, or has a renewal to send */
@@ -55,16 +73,27 @@ final class HeldRecords {
     }
 
     void add(Acquisition acquired, ShareSession session) {
+        long before = heldBytes;
         acquired.records().forEach(record -> {
             Delivery delivery = new Delivery(record, acquired.id(), session, this, loop);
             held.add(delivery);
             waiting.add(delivery);
+            heldBytes += delivery.bytes;
         });
+        if (!acquired.records().isEmpty()) {
+            recordBytes = Math.max(1, (heldBytes - before) / acquired.records().size());
+        }
         scheduleCheck();
     }
 
-    boolean isEmpty() {
-        return held.isEmpty();
+    /** Whether the application is processing a record. */
+    boolean hasDelivered() {
+        return held.size() > waiting.size() + postponed.size();
+    }
+
+    /** The bytes that further records may have. */
+    long roomBytes() {
+        return config.fetch().bufferBytes() - heldBytes;
     }
 
     boolean hasAny(ShareSession session) {
@@ -73,9 +102,10 @@ final class HeldRecords {
 
     /** Returns how many records to acquire for a subscriber that has requested {@code demand}. */
     int wanted(long demand) {
-        long prefetch = recentlyFinished();
+        long requested = Math.max(Math.min(demand, config.acquiredMax()), due.isEmpty() ? 0 : 1);
+        long fitting = roomBytes() <= 0 ? 0 : Math.max(1, roomBytes() / recordBytes);
         return (int) Math.min(
-                config.acquiredMax() - held.size(), Math.min(demand, config.acquiredMax()) + prefetch - waiting.size());
+                Math.min(config.acquiredMax() - held.size(), fitting), requested + recentlyFinished() - waiting.size());
     }
 
     private int recentlyFinished() {
@@ -89,24 +119,63 @@ final class HeldRecords {
     /** Returns the next record to deliver, or null if there is none. */
     @Nullable
     AcquiredRecord poll() {
-        Iterator<Delivery> first = waiting.iterator();
-        if (!first.hasNext()) {
-            return null;
-        }
-        Delivery delivery = first.next();
-        first.remove();
-        delivery.deliveredNanos = loop.now();
-        return delivery;
+        List<AcquiredRecord> one = poll(1);
+        return one == null ? null : one.get(0);
     }
 
     /** Returns 1 to {@code max} records, or null if there is none. */
     @Nullable
     List<AcquiredRecord> poll(int max) {
-        List<AcquiredRecord> records = new ArrayList<>();
-        while (records.size() < max && !waiting.isEmpty()) {
-            records.add(Objects.requireNonNull(poll()));
+        List<Delivery> next = isNewNext && !waiting.isEmpty() ? List.of() : takeDue(max);
+        isNewNext = !next.isEmpty();
+        if (next.isEmpty()) {
+            next = takeWaiting(max);
         }
-        return records.isEmpty() ? null : records;
+        next.forEach(delivery -> delivery.deliveredNanos = loop.now());
+        return next.isEmpty() ? null : List.copyOf(next);
+    }
+
+    private List<Delivery> takeDue(int max) {
+        List<Delivery> group = List.of();
+        while (group.isEmpty() && !due.isEmpty()) {
+            group = due.remove().stream().filter(postponed::contains).toList();
+        }
+        if (group.size() > max) {
+            due.addFirst(group.subList(max, group.size()));
+            group = group.subList(0, max);
+        }
+        group.forEach(postponed::remove);
+        return group;
+    }
+
+    /** A record that has failed before is likely to fail its batch again, so it does not share one with new records. */
+    private List<Delivery> takeWaiting(int max) {
+        List<Delivery> taken = new ArrayList<>();
+        for (Iterator<Delivery> all = waiting.iterator(); all.hasNext() && taken.size() < max; ) {
+            Delivery delivery = all.next();
+            if (!taken.isEmpty()
+                    && (delivery.deliveryCount() > 1) != (taken.get(0).deliveryCount() > 1)) {
+                break;
+            }
+            all.remove();
+            taken.add(delivery);
+        }
+        return taken;
+    }
+
+    /** See {@link ShareConsumer#postpone}. */
+    void postpone(List<AcquiredRecord> records, Duration delay) {
+        List<Delivery> group = new ArrayList<>();
+        for (AcquiredRecord record : records) {
+            if (record instanceof Delivery delivery && held.contains(delivery) && postponed.add(delivery)) {
+                group.add(delivery);
+            }
+        }
+        loop.schedule(delay, () -> {
+            due.add(group);
+            wake.run();
+        });
+        wake.run();
     }
 
     /** Handles the application's acknowledgement. */
@@ -121,8 +190,9 @@ final class HeldRecords {
     }
 
     private CompletionStage<Void> end(Delivery delivery, CompletionStage<Void> outcome) {
-        held.remove(delivery);
+        heldBytes -= held.remove(delivery) ? delivery.bytes : 0;
         waiting.remove(delivery);
+        postponed.remove(delivery);
         delivery.outcome = outcome;
         wake.run();
         return outcome;
@@ -147,13 +217,23 @@ final class HeldRecords {
         });
     }
 
-    /** Releases the records that are not delivered yet. */
-    void releaseWaiting() {
-        List.copyOf(waiting).forEach(this::release);
+    /** From now on, waiting records stay locked until {@link #abandonAll}. */
+    void beginStop() {
+        isStopping = true;
     }
 
-    void releaseAll() {
-        List.copyOf(held).forEach(this::release);
+    /**
+     * Forgets all records before their sessions are closed. The broker then returns them, which is no attempt, unlike a release. It does
+     * so only for the partitions that are still in the session.
+     */
+    void abandonAll() {
+        for (Delivery delivery : List.copyOf(held)) {
+            if (delivery.session.has(delivery.partition)) {
+                end(delivery, CompletableFuture.failedFuture(lost(delivery, "the consumer has stopped")));
+            } else {
+                release(delivery);
+            }
+        }
     }
 
     /** If the request fails, the lock's expiry has the same effect. */
@@ -197,11 +277,16 @@ final class HeldRecords {
         if (now - delivery.lockedNanos >= lockNanos) {
             // Never sent, because one stale offset makes the broker reject the partition's other acknowledgements too.
             end(delivery, CompletableFuture.failedFuture(lost(delivery, "the lock has expired")));
-        } else if (isWaiting && delivery.deliveryCount() == 1 && now - delivery.acquiredNanos > WAIT_NANOS_MAX) {
+        } else if (isWaiting
+                && !isStopping
+                && postponed.isEmpty()
+                && delivery.deliveryCount() == 1
+                && now - delivery.acquiredNanos > WAIT_NANOS_MAX) {
             // A release uses up a delivery. Doing it only once ensures that waiting cannot exhaust the delivery limit.
             release(delivery);
         } else if (now - delivery.lockedNanos >= lockNanos / RENEWALS_PER_LOCK
                 && (isWaiting
+                        || postponed.contains(delivery)
                         || Duration.ofNanos(now - delivery.deliveredNanos).compareTo(config.renewalLimit()) < 0)) {
             renew(delivery);
         }

@@ -151,8 +151,12 @@ public final class ShareConsumerLoop implements ShareConsumer {
         } else if (cluster.isClosed()) {
             fail(ApiAccess.get().failure("the client is closed"));
         } else if (delivery != null && delivery.isDone()) {
-            held.releaseWaiting();
-            pollSessions(0);
+            held.beginStop();
+            if (held.hasDelivered()) {
+                pollSessions(0);
+            } else {
+                closeSessions();
+            }
         } else if (delivery != null) {
             if (delivery.deliver()) {
                 wake();
@@ -171,7 +175,10 @@ public final class ShareConsumerLoop implements ShareConsumer {
                     - sessions.values().stream()
                             .mapToInt(ShareSession::requested)
                             .sum();
-            session.poll(byLeader.getOrDefault(node, Map.of()), Math.max(1, Math.min(share, room)));
+            session.poll(
+                    byLeader.getOrDefault(node, Map.of()),
+                    Math.max(1, Math.min(share, room)),
+                    held.roomBytes() / Math.max(1, byLeader.size()));
         });
     }
 
@@ -186,6 +193,16 @@ public final class ShareConsumerLoop implements ShareConsumer {
             }
         });
         return byLeader;
+    }
+
+    @Override
+    public Uni<Void> postpone(List<AcquiredRecord> records, Duration delay) {
+        List<AcquiredRecord> copy = List.copyOf(records);
+        return Uni.createFrom()
+                .completionStage(() -> loop.call(() -> {
+                    held.postpone(copy, delay);
+                    return CompletableFuture.<Void>completedFuture(null);
+                }));
     }
 
     @Override
@@ -214,7 +231,8 @@ public final class ShareConsumerLoop implements ShareConsumer {
     private CompletionStage<Void> beginClosing(Duration grace) {
         if (phase == Phase.OPEN) {
             phase = Phase.DRAINING;
-            Scheduler.Timer graceEnd = loop.schedule(grace, held::releaseAll);
+            held.beginStop();
+            Scheduler.Timer graceEnd = loop.schedule(grace, held::abandonAll);
             Scheduler.Timer late = loop.schedule(grace.plus(CLOSE_MARGIN), () -> {
                 leave();
                 finish();
@@ -229,20 +247,21 @@ public final class ShareConsumerLoop implements ShareConsumer {
     }
 
     private void continueClosing() {
-        // Also for the records of a fetch that was in flight.
-        held.releaseWaiting();
-        if (phase == Phase.DRAINING && held.isEmpty()) {
+        if (phase == Phase.DRAINING && !held.hasDelivered()) {
             phase = Phase.CLOSING_SESSIONS;
         }
         if (phase == Phase.DRAINING) {
             pollSessions(0);
-        } else if (phase == Phase.CLOSING_SESSIONS
-                && sessions.values().stream()
-                                .filter(session -> !session.close())
-                                .count()
-                        == 0) {
+        } else if (phase == Phase.CLOSING_SESSIONS && closeSessions()) {
             leave();
         }
+    }
+
+    /** Returns true once all sessions are closed. */
+    private boolean closeSessions() {
+        // Also for the records of a fetch that was in flight.
+        held.abandonAll();
+        return sessions.values().stream().filter(session -> !session.close()).count() == 0;
     }
 
     private void leave() {

@@ -90,6 +90,7 @@ final class ShareSession {
     private int epoch = OPEN_EPOCH;
     private long lockNanos;
     private int requested;
+    private long requestedBytes;
     private int failures;
     /** Whether a request is in flight, or the pause after it has not ended. */
     private boolean isBusy;
@@ -114,6 +115,11 @@ final class ShareSession {
         return requested;
     }
 
+    /** Whether the broker has the partition in this session. */
+    boolean has(TopicIdPartition partition) {
+        return partitions.containsKey(partition);
+    }
+
     /** Queues an acknowledgement for the next call of {@link #poll}. */
     CompletableFuture<Void> add(Acknowledgement acknowledgement) {
         pending.add(acknowledgement);
@@ -121,7 +127,7 @@ final class ShareSession {
     }
 
     /** Sends the next request, if one is due. Fetches and acknowledgements alternate, so that neither starves. */
-    void poll(Map<TopicIdPartition, TopicPartition> assigned, int recordsMax) {
+    void poll(Map<TopicIdPartition, TopicPartition> assigned, int recordsMax, long bytesMax) {
         boolean canFetch = recordsMax > 0 && !assigned.isEmpty();
         if (isBusy) {
             return;
@@ -129,6 +135,7 @@ final class ShareSession {
         if (canFetch && (pending.isEmpty() || isFetchNext)) {
             isFetchNext = false;
             requested = recordsMax;
+            requestedBytes = Math.max(1, bytesMax);
             run(broker -> (epoch == OPEN_EPOCH
                             ? context.settings().ensureOn(broker)
                             : CompletableFuture.<Void>completedFuture(null))
@@ -145,7 +152,7 @@ final class ShareSession {
             if (pending.isEmpty()) {
                 run(broker -> acknowledge(broker, CLOSE_EPOCH).whenComplete((done, failure) -> epoch = OPEN_EPOCH));
             } else {
-                poll(Map.of(), 0);
+                poll(Map.of(), 0, 0);
             }
         }
         return epoch == OPEN_EPOCH && requested == 0;
@@ -194,6 +201,9 @@ final class ShareSession {
         takePending().all().forEach(each -> each.result().completeExceptionally(lost));
         if (failure instanceof ClientException rejection) {
             context.onFatalError().accept(rejection);
+        } else if (failure instanceof Error) {
+            context.onFatalError()
+                    .accept(ApiAccess.get().failure("the share consumer has failed with " + failure, failure));
         } else {
             context.cluster().refresh();
         }
@@ -224,7 +234,7 @@ final class ShareSession {
                 .setShareSessionEpoch(epoch)
                 .setMaxWaitMs((int) waitMillis)
                 .setMinBytes(context.config().fetch().minBytes())
-                .setMaxBytes(context.config().fetch().maxBytes())
+                .setMaxBytes((int) Math.min(context.config().fetch().maxBytes(), requestedBytes))
                 .setMaxRecords(recordsMax)
                 .setBatchSize(recordsMax)
                 .setShareAcquireMode(RECORD_LIMIT_MODE)
@@ -278,7 +288,13 @@ final class ShareSession {
             }
         }
         Duration pause = pauseAfter(hasError && acquired.isEmpty(), response.throttleTimeMs());
-        Runnable decode = () -> acquired.forEach(Acquisition::decode);
+        long roomBytes = Math.max(requestedBytes, context.held().roomBytes());
+        Runnable decode = () -> {
+            long room = roomBytes;
+            for (Acquisition each : acquired) {
+                room = each.decode(room);
+            }
+        };
         boolean isSlow = acquired.stream().anyMatch(Acquisition::isCompressed);
         return loop.onLoop(CompletableFuture.runAsync(decode, isSlow ? loop.workers() : Runnable::run))
                 .thenApply(done -> {
