@@ -114,6 +114,7 @@ public final class Broker {
     private final BackupAssembly backup;
     private final DeletionAssembly deletions;
     private final ConsumerAssembly consumers;
+    private final ShareAssembly shares;
     private final TopicRestoreAssembly restores;
     private final ErasureAssembly erasure;
     private final BalancerAssembly balancer;
@@ -235,13 +236,14 @@ public final class Broker {
                 this::report,
                 new TrafficHistory(ports.clock(), partitions().traffic()),
                 telemetry.clients());
+        this.shares = new ShareAssembly(context, coordinators, autoCreation);
         this.features = List.of(
                 new RecordAssembly(context, coordinators, fetchSessionBytesMax),
                 topics,
                 new ClusterAssembly(context, description),
                 coordinators,
                 new GroupAssembly(context, coordinators, topics),
-                new ShareAssembly(context, coordinators, autoCreation),
+                shares,
                 security,
                 tokens,
                 telemetry,
@@ -420,9 +422,15 @@ public final class Broker {
      * still serve. Never fails, and completes within {@code limit}. A single node has nothing to wait for.
      */
     public CompletionStage<Void> controlledShutdown(Duration limit) {
+        shares.beginShutdown();
         stopIsolationMonitor();
         ElectionTasks tasks = electionTasks;
         return tasks == null ? CompletableFuture.completedFuture(null) : tasks.controlledShutdown(limit);
+    }
+
+    /** Starts to look for unhandled dead letters, which {@code rowlock doctor} lists. Call it after {@link #start}. */
+    void watchDeadLetters() {
+        consumers.watchDeadLetters();
     }
 
     /** Completes when no partition needs this node for its minimum ISR, or after the configured time. Never fails. */

@@ -54,6 +54,7 @@ class ShareConsumersTest {
     private ClusterInProcess cluster;
     private Admin admin;
     private String name;
+    private String group;
 
     @BeforeAll
     void start(@TempDir Path data) throws IOException {
@@ -65,8 +66,7 @@ class ShareConsumersTest {
                         "group.share.min.heartbeat.interval.ms", "100",
                         "group.share.heartbeat.interval.ms", "100",
                         "group.share.record.lock.duration.ms", "600000",
-                        "group.share.max.record.lock.duration.ms", "600000",
-                        "errors.deadletterqueue.auto.create.topics.enable", "true"));
+                        "group.share.max.record.lock.duration.ms", "600000"));
         admin = Admin.create(settings(Map.of()));
     }
 
@@ -78,7 +78,8 @@ class ShareConsumersTest {
 
     private void create(int partitions, Map<String, String> groupSettings) throws Exception {
         name = cluster.create(partitions, List.of(1), Map.of()).name();
-        configure(Map.of("share.auto.offset.reset", "earliest"));
+        group = name;
+
         configure(groupSettings);
     }
 
@@ -114,7 +115,7 @@ class ShareConsumersTest {
 
     private KafkaShareConsumer<String, String> consumer(String mode) {
         var consumer = new KafkaShareConsumer<>(
-                settings(Map.of("group.id", name, "client.id", name, "share.acknowledgement.mode", mode)),
+                settings(Map.of("group.id", group, "client.id", name, "share.acknowledgement.mode", mode)),
                 new StringDeserializer(),
                 new StringDeserializer());
         consumer.subscribe(List.of(name));
@@ -124,7 +125,7 @@ class ShareConsumersTest {
     private void awaitStartOffsets(long sum) {
         Wait.until(
                 "the records are complete",
-                () -> Wait.result(cluster.groups.shares().readGroups(Set.of(name))).stream()
+                () -> Wait.result(cluster.groups.shares().readGroups(Set.of(group))).stream()
                                 .mapToLong(stored -> stored.state().startOffset())
                                 .sum()
                         == sum);
@@ -155,7 +156,15 @@ class ShareConsumersTest {
 
     @Test
     void explicitAcknowledgementsRenewReleaseAndCreateDeadLetters() throws Exception {
-        create(1, Map.of("share.delivery.count.limit", "2", "errors.deadletterqueue.topic.name", "dlq.failed"));
+        create(
+                1,
+                Map.of(
+                        "share.delivery.count.limit",
+                        "2",
+                        "errors.deadletterqueue.copy.record.enable",
+                        "false",
+                        "errors.deadletterqueue.topic.name",
+                        "dlq.failed"));
         produce(1, List.of("ACCEPT", "RELEASE", "REJECT", "RENEW"));
         List<String> received = new ArrayList<>();
         try (var consumer = consumer("explicit")) {
@@ -205,6 +214,13 @@ class ShareConsumersTest {
                         "true"));
         String largest = "x".repeat(1_048_480);
         produce(1, List.of(largest));
+        reject(1);
+
+        assertThat(firstRecord("dlq.largest").serializedValueSize()).isEqualTo(largest.length());
+    }
+
+    /** Rejects the next record, and waits until the group has finished that many. */
+    private void reject(long finished) {
         try (var consumer = consumer("explicit")) {
             Wait.until("the record is rejected", () -> {
                 var records = consumer.poll(POLL);
@@ -213,20 +229,114 @@ class ShareConsumersTest {
             });
             assertThat(consumer.commitSync().values()).allMatch(Optional::isEmpty);
         }
-        awaitStartOffsets(1);
+        awaitStartOffsets(finished);
+    }
 
-        List<Integer> sizes = new ArrayList<>();
+    private ConsumerRecord<String, String> firstRecord(String topic) {
         try (var reader = new KafkaConsumer<>(
                 settings(Map.of("auto.offset.reset", "earliest")),
                 new StringDeserializer(),
                 new StringDeserializer())) {
-            reader.assign(List.of(new TopicPartition("dlq.largest", 0)));
-            Wait.until("the dead letter arrives", () -> {
-                reader.poll(POLL).forEach(record -> sizes.add(record.serializedValueSize()));
-                return !sizes.isEmpty();
+            reader.assign(List.of(new TopicPartition(topic, 0)));
+            return Wait.await("a record arrives")
+                    .pollInSameThread()
+                    .until(() -> reader.poll(POLL), records -> !records.isEmpty())
+                    .iterator()
+                    .next();
+        }
+    }
+
+    private String retentionOf(String topic) throws Exception {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+        return admin.describeConfigs(List.of(resource))
+                .values()
+                .get(resource)
+                .get()
+                .get("retention.ms")
+                .value();
+    }
+
+    @Test
+    void atTheDefaultsTheWholeRecordIsCopiedToATopicWithoutATimeLimit() throws Exception {
+        create(1, Map.of());
+        try (var producer = producer(Map.of())) {
+            ProducerRecord<String, String> record = new ProducerRecord<>(name, "key", "value");
+            record.headers().add("tenant", new byte[] {7});
+            producer.send(record);
+        }
+
+        reject(1);
+
+        ConsumerRecord<String, String> letter = firstRecord("dlq." + name);
+        assertThat(letter.key() + " " + letter.value() + " " + header(letter, "group"))
+                .isEqualTo("key value " + name);
+        assertThat(letter.headers().lastHeader("tenant").value()).containsExactly(7);
+        assertThat(retentionOf("dlq." + name)).isEqualTo("-1");
+    }
+
+    @Test
+    void everyGroupIdHasItsOwnDeadLetterTopic() throws Exception {
+        create(1, Map.of());
+        produce(1, List.of("job"));
+        // The first two are no topic names, and the names of the last two collide.
+        List<String> groups = List.of("odd/id", "odd " + "x".repeat(300), "odd.id", "odd_id");
+        for (String id : groups) {
+            group = id;
+            reject(1);
+        }
+
+        assertThat(admin.listTopics().names().get())
+                .filteredOn(topic -> topic.startsWith("dlq.odd"))
+                .extracting(topic -> header(firstRecord(topic), "group"))
+                .containsExactlyInAnyOrderElementsOf(groups);
+    }
+
+    @Test
+    void aDeadLetterTopicThatItsReaderHasCreatedReceivesLettersAndHasNoTimeLimit() throws Exception {
+        create(1, Map.of());
+        String letters = "dlq." + name;
+        try (var reader = new KafkaConsumer<>(settings(Map.of()), new StringDeserializer(), new StringDeserializer())) {
+            Wait.until("the topic exists", () -> !reader.partitionsFor(letters).isEmpty());
+        }
+        produce(1, List.of("job"));
+
+        reject(1);
+
+        assertThat(firstRecord(letters).value()).isEqualTo("job");
+        assertThat(retentionOf(letters)).isEqualTo("-1");
+    }
+
+    @Test
+    void aFailingRecordDoesNotHoldUpTheOthers() throws Exception {
+        create(1, Map.of());
+        produce(1, IntStream.range(0, 10_000).mapToObj(Integer::toString).toList());
+        Set<String> done = new HashSet<>();
+
+        try (var consumer = consumer("explicit")) {
+            Wait.until("all other records are done", () -> {
+                for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
+                    boolean succeeds = record.offset() > 0 && done.add(record.value());
+                    consumer.acknowledge(record, succeeds ? AcknowledgeType.ACCEPT : AcknowledgeType.RELEASE);
+                }
+                return done.size() == 9_999;
             });
         }
-        assertThat(sizes).containsExactly(largest.length());
+
+        assertThat(admin.listTopics().names().get()).doesNotContain("dlq." + name);
+    }
+
+    @Test
+    void closingAConsumerIsNoAttempt() throws Exception {
+        create(1, Map.of("share.delivery.count.limit", "2"));
+        produce(1, List.of("job"));
+
+        for (int stops = 0; stops < 4; stops++) {
+            try (var consumer = consumer("explicit")) {
+                Wait.until("the record arrives", () -> !consumer.poll(POLL).isEmpty());
+            }
+        }
+
+        assertThat(admin.listTopics().names().get()).doesNotContain("dlq." + name);
     }
 
     private static String header(ConsumerRecord<?, ?> record, String suffix) {
@@ -234,9 +344,9 @@ class ShareConsumersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"read_committed", "read_uncommitted"})
+    @ValueSource(strings = {"default", "read_uncommitted"})
     void theIsolationLevelDecidesAboutAbortedRecords(String level) throws Exception {
-        create(1, Map.of("share.isolation.level", level));
+        create(1, level.equals("default") ? Map.of() : Map.of("share.isolation.level", level));
         try (var producer = producer(Map.of("transactional.id", name))) {
             producer.initTransactions();
             for (String value : List.of("first", "aborted", "last")) {
@@ -255,10 +365,7 @@ class ShareConsumersTest {
         }
 
         assertThat(received)
-                .isEqualTo(
-                        level.equals("read_committed")
-                                ? List.of("first", "last")
-                                : List.of("first", "aborted", "last"));
+                .isEqualTo(level.equals("default") ? List.of("first", "last") : List.of("first", "aborted", "last"));
     }
 
     @Test

@@ -40,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,10 +83,17 @@ class ShareFetchTest {
                 2,
                 Durability.ASYNC,
                 Map.of(
-                        "group.share.min.record.lock.duration.ms", "1000",
-                        "group.share.record.lock.duration.ms", "600000",
-                        "group.share.max.record.lock.duration.ms", "600000",
-                        "group.share.max.share.sessions", Integer.toString(SESSIONS_MAX)));
+                        "group.share.min.record.lock.duration.ms",
+                        "1000",
+                        // The tests decide when and where a dead-letter topic exists.
+                        "errors.deadletterqueue.auto.create.topics.enable",
+                        "false",
+                        "group.share.record.lock.duration.ms",
+                        "600000",
+                        "group.share.max.record.lock.duration.ms",
+                        "600000",
+                        "group.share.max.share.sessions",
+                        Integer.toString(SESSIONS_MAX)));
         producer = new BrokerClient(cluster.node(1));
     }
 
@@ -169,6 +177,7 @@ class ShareFetchTest {
         ByteBuf bytes = ((BufferRecords) Objects.requireNonNull(only(first).records())).buffer();
         assertThat(new RecordBatch(bytes).sizeInBytes()).isEqualTo(bytes.readableBytes());
 
+        configure(Map.of("errors.deadletterqueue.topic.name", ""));
         assertThat(member.acknowledge(0, 3, ACCEPT, REJECT, GAP, RELEASE)).isEqualTo(ErrorCode.NONE);
         assertThat(stored().startOffset()).isEqualTo(3);
         assertThat(member.fetch()).isEqualTo("3-3x2 4-5x1");
@@ -181,6 +190,15 @@ class ShareFetchTest {
 
     @Test
     void aLongPollWakesOnNewRecordsAndOnEachKindOfRelease() throws Exception {
+        // Five deliveries follow. The closed session is no attempt.
+        Map<String, String> limit = Map.of(
+                "errors.deadletterqueue.topic.name",
+                "",
+                "share.delivery.count.limit",
+                "4",
+                "share.retry.backoff.ms",
+                "0");
+        configure(limit);
         ShareMember first = member();
         var poll = first.startFetch(
                 request -> request.setShareAcquireMode((byte) 1).setMaxRecords(1));
@@ -196,7 +214,9 @@ class ShareFetchTest {
         second.send(second.nextFetch().setShareSessionEpoch(-1));
         assertThat(acquired(poll.call())).isEqualTo("0-0x3");
 
-        configure(Map.of("share.record.lock.duration.ms", "1000"));
+        Map<String, String> shortLocks = new HashMap<>(limit);
+        shortLocks.put("share.record.lock.duration.ms", "1000");
+        configure(shortLocks);
         ShareMember third = member();
         poll = third.startFetch(request -> request);
         first.close();
@@ -414,6 +434,32 @@ class ShareFetchTest {
         member.fetch();
         member.acknowledge(0, 0, REJECT);
 
+        Wait.until("the record is archived", () -> stored().startOffset() == 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "errors.deadletterqueue.group.enable, false, needs the setting",
+        "cleanup.policy, compact, compaction would"
+    })
+    void anUnsuitableTopicWithTheDefaultNameReceivesNoLetter(String setting, String value, String reason)
+            throws Exception {
+        String name = "dlq." + group;
+        Wait.result(cluster.store.createTopics(
+                List.of(new NewTopic(UUID.randomUUID(), name, false, List.of(List.of(2)), Map.of(setting, value)))));
+        cluster.node(1).awaitServed(Wait.result(cluster.store.changesSince(0)).version());
+        append(1);
+        ShareMember member = member();
+        member.fetch();
+
+        try (LoggedWarnings warnings = new LoggedWarnings(DeadLetterWriter.class.getName())) {
+            member.acknowledge(0, 0, REJECT);
+            Wait.until("the write fails", () -> warnings.messages().toString().contains(reason));
+        }
+        assertThat(stored().startOffset()).isZero();
+
+        Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
+                new ConfigResource.Topic(name), (current, overrides) -> new ConfigChange.Decision.Replace(Map.of())))));
         Wait.until("the record is archived", () -> stored().startOffset() == 1);
     }
 

@@ -5,6 +5,7 @@ import io.rowlock.broker.api.AuthorizationRule;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.lag.ConsumerMonitor;
 import io.rowlock.broker.lag.ConsumerSurvey;
+import io.rowlock.broker.lag.DeadLetterMonitor;
 import io.rowlock.broker.lag.DescribeConsumersHandler;
 import io.rowlock.broker.lag.OffsetInspector;
 import io.rowlock.broker.lag.ProgressReader;
@@ -23,6 +24,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
     private final ConsumerSurvey survey;
     private final ConsumerMonitor monitor;
     private final RetentionHolds holds;
+    private final DeadLetterMonitor deadLetters;
 
     public ConsumerAssembly(BrokerContext node) {
         this.node = node;
@@ -40,6 +42,7 @@ public final class ConsumerAssembly implements FeatureAssembly {
                 readers);
         this.monitor = new ConsumerMonitor(node.id(), survey, node.access(), node.scheduler());
         this.holds = new RetentionHolds(node.partitions(), inspector, survey, node.scheduler());
+        this.deadLetters = new DeadLetterMonitor(node.partitions(), inspector, survey, node.scheduler());
     }
 
     /** Makes later surveys read the consumers in a relay's database. */
@@ -50,6 +53,10 @@ public final class ConsumerAssembly implements FeatureAssembly {
     public void start() {
         node.metadata().addListener((before, now, change) -> holds.onChanged(change.topics()));
         monitor.start();
+    }
+
+    public void watchDeadLetters() {
+        deadLetters.start();
     }
 
     @Override
@@ -68,11 +75,13 @@ public final class ConsumerAssembly implements FeatureAssembly {
     @Override
     public void report(AlertSink alerts) {
         monitor.report(alerts);
+        deadLetters.report(alerts);
     }
 
     @Override
     public void stop() {
         monitor.stop();
         holds.stop();
+        deadLetters.stop();
     }
 }

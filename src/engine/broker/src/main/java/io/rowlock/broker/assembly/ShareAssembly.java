@@ -16,7 +16,6 @@ import io.rowlock.broker.share.SharePartitions;
 import io.rowlock.broker.share.deadletter.DeadLetterAppendService;
 import io.rowlock.broker.share.deadletter.DeadLetterWriter;
 import io.rowlock.protocol.ApiKey;
-import java.util.List;
 import java.util.concurrent.Executor;
 
 /** Share groups, their share-partitions and their dead letters. */
@@ -40,7 +39,7 @@ public final class ShareAssembly implements FeatureAssembly {
         this.deadLetters = new DeadLetterWriter(new DeadLetterWriter.Environment(
                 node::image,
                 node.partitionServices()::settingsOf,
-                (name, configs) -> autoCreation.createMissing(List.of(name), configs, node.image()),
+                (name, configs) -> autoCreation.createDeadLetterTopic(name, configs, node.image()),
                 node.peers(),
                 readers,
                 node.clock()));
@@ -72,6 +71,11 @@ public final class ShareAssembly implements FeatureAssembly {
     @Override
     public void read(MetricSink sink) {
         shareApis.read(sink);
+    }
+
+    /** See {@link SharePartitions#beginShutdown}. */
+    public void beginShutdown() {
+        shares.beginShutdown();
     }
 
     @Override

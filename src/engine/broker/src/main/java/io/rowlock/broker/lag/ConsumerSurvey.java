@@ -15,6 +15,7 @@ import io.rowlock.broker.consumer.ConsumerStatus;
 import io.rowlock.broker.consumer.ConsumerStore;
 import io.rowlock.broker.outbox.source.OutboxSource;
 import io.rowlock.broker.peer.PeerRequests;
+import io.rowlock.broker.share.deadletter.DeadLetterTopics;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.async.Stages;
 import io.rowlock.protocol.ApiKey;
@@ -210,7 +211,7 @@ public record ConsumerSurvey(
                 return consumer.deadLetterTopic();
             }
             GroupSettings group = GroupOverrides.settingsOf(consumer.group(), image.get(), settings.get());
-            return Objects.requireNonNullElse(group.share().deadLetters().topic(), "");
+            return DeadLetterTopics.nameOf(consumer.group(), group.share().deadLetters(), image.get());
         }
     }
 }

@@ -187,7 +187,11 @@ public final class SharePartition {
     }
 
     void release(String memberId) {
-        change(open -> open.releaseAll(memberId, node.rules(key)));
+        change(open -> open.releaseAll(memberId, node.rules(key), now()));
+    }
+
+    void returnRecords(String memberId) {
+        change(open -> open.returnAll(memberId));
     }
 
     // Loading and closing

@@ -65,6 +65,7 @@ public final class SharePartitions {
     private final ShareMetrics metrics = new ShareMetrics();
     private final Map<SharePartitionKey, SharePartition> cached = new ConcurrentHashMap<>();
     private final AtomicInteger loading = new AtomicInteger();
+    private volatile boolean shuttingDown;
 
     public SharePartitions(Environment environment) {
         this.environment = environment;
@@ -112,12 +113,23 @@ public final class SharePartitions {
                 AcknowledgeResult.of(error == ErrorCode.NONE ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : error));
     }
 
-    /** Releases the records that a member has acquired. */
-    public void release(SharePartitionKey key, String memberId) {
+    /**
+     * Releases the records that a member has acquired.
+     *
+     * @param stopped whether the member has closed its session itself, so that their deliveries are no attempts
+     */
+    public void release(SharePartitionKey key, String memberId, boolean stopped) {
         SharePartition partition = cached.get(key);
-        if (partition != null) {
+        if (partition != null && (stopped || shuttingDown)) {
+            partition.returnRecords(memberId);
+        } else if (partition != null) {
             partition.release(memberId);
         }
+    }
+
+    /** From now on, a lost connection is this node's doing, and uses up no attempt. */
+    public void beginShutdown() {
+        shuttingDown = true;
     }
 
     public GroupSettings.Share settings(String groupId) {
@@ -136,7 +148,7 @@ public final class SharePartitions {
                 settings.maxRecordLocks(),
                 settings.renewEnabled(),
                 environment.deadLetters().isEnabled(settings.deadLetters()),
-                settings.retryBackoffMs());
+                settings.retryBackoff());
     }
 
     /** Called once for each share-partition, when it has loaded or has closed before that. */

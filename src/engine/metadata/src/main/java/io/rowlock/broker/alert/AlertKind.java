@@ -80,6 +80,9 @@ public enum AlertKind {
             Severity.WARNING,
             "Start that consumer, or correct retention.consumers. rowlock topic describe lists the names."),
     DEAD_LETTERS_FAILING(Severity.WARNING, "Fix the cause, and the group continues. See docs/develop/queues.md."),
+    UNHANDLED_DEAD_LETTERS(
+            Severity.WARNING,
+            "Fix the cause, and redrive them. To discard them, run rowlock topic trim with --before latest. See docs/manage/consumers.md#handle-dead-letters."),
     DATABASE_LOGIN_FAILING(
             Severity.CRITICAL,
             "Correct the password or the role before the open connections end. See docs/deploy/postgresql.md."),

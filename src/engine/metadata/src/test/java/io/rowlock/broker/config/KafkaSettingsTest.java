@@ -30,6 +30,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every setting that Kafka has is accepted at the values that ask for nothing unsupported. */
 class KafkaSettingsTest {
 
+    /** With Kafka's defaults, a queue would give records up. */
+    private static final Map<String, String> OWN_DEFAULTS = Map.of(
+            "errors.deadletterqueue.auto.create.topics.enable", "true",
+            "group.share.delivery.count.limit", "20",
+            "group.share.max.delivery.count.limit", "25");
+
     static Stream<Arguments> kafkaTopicSettings() throws IOException {
         return lines("kafka-topic-settings.tsv");
     }
@@ -64,7 +70,7 @@ class KafkaSettingsTest {
                     .hasMessageContaining("write rowlock.");
             return;
         }
-        assertThat(String.valueOf(setting.defaultValue())).isEqualTo(kafkaDefault);
+        assertThat(String.valueOf(setting.defaultValue())).isEqualTo(OWN_DEFAULTS.getOrDefault(name, kafkaDefault));
         if (setting.defaultValue() != null) {
             assertThat(BrokerConfigs.accept(name, kafkaDefault)).isEqualTo(kafkaDefault);
         }

@@ -86,8 +86,9 @@ class RestoredStandbyTest {
         awaitRows(restored, "SELECT split_part(unnest(problems), ':', 1) FROM rowlock.v_links", "uncopied group audit");
         try (Admin admin = Clients.admin(restored)) {
             assertThat(Clients.get(admin.describeConfigs(List.of(QUEUE)).all()).values())
-                    .map(config -> config.get(RESET).value())
-                    .containsExactly("earliest");
+                    .map(config ->
+                            config.get(RESET).value() + " " + config.get(RESET).source())
+                    .containsExactly("earliest DYNAMIC_GROUP_CONFIG");
         }
         primary.kill();
         assertThat(link(restored, "failover", "dr", "--yes"))

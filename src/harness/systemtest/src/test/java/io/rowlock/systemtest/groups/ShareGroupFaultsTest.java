@@ -32,7 +32,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -61,11 +60,6 @@ class ShareGroupFaultsTest {
 
     private final String group = cluster.groupOf(COORDINATOR);
     private final Admin admin = Clients.admin(cluster);
-
-    @BeforeEach
-    void startAtTheBeginning() {
-        Clients.configureGroup(admin, group, Map.of("share.auto.offset.reset", "earliest"));
-    }
 
     @AfterEach
     void close() {

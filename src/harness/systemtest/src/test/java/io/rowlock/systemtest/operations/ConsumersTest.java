@@ -13,6 +13,11 @@ import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +28,7 @@ import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -200,6 +206,16 @@ class ConsumersTest {
     void aQueueWithoutDeadLettersListsWhatItGivesUp() {
         String topic = topic("jobs", Map.of());
         startQueueAt("careless", topic, 9);
+        Clients.configureGroup(
+                admin,
+                "careless",
+                Map.of(
+                        "errors.deadletterqueue.topic.name",
+                        "",
+                        "share.delivery.count.limit",
+                        "5",
+                        "share.retry.backoff.ms",
+                        "0"));
         Map<String, Object> settings = Map.of(
                 "bootstrap.servers",
                 node.bootstrap(),
@@ -222,5 +238,56 @@ class ConsumersTest {
         cluster.await("SELECT count(*) FROM rowlock.entry WHERE kind = 'loss'", "1");
         assertThat(rowlock("doctor").out())
                 .contains("has given up 1 record of topic " + topic, "offset 9 of partition 0. Its group: careless.");
+    }
+
+    @Test
+    void doctorListsDeadLettersUntilTheyAreRedrivenReadOrDiscarded() throws IOException, InterruptedException {
+        String jobs = topic("mails", Map.of());
+        Map<String, Object> settings = Map.of(
+                "bootstrap.servers", node.bootstrap(), "group.id", "mailer", "share.acknowledgement.mode", "explicit");
+        try (ShareConsumer<String, String> worker =
+                new KafkaShareConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+            worker.subscribe(List.of(jobs));
+            Wait.await("the last job").pollInSameThread().until(() -> {
+                boolean isLast = false;
+                for (ConsumerRecord<String, String> job : worker.poll(Duration.ofSeconds(1))) {
+                    worker.acknowledge(job, job.offset() < 3 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT);
+                    isLast = job.offset() == 9;
+                }
+                worker.commitSync();
+                return isLast;
+            });
+        }
+        String read = Clients.topic(node, "unpaid", 1, Map.of());
+        String discarded = Clients.topic(node, "unsent", 1, Map.of());
+        for (String topic : List.of(read, discarded)) {
+            cluster.run(
+                    "SELECT rowlock.produce('%s', 'k', 'v', '{\"dead-letter-topic\": \"%s\"}')".formatted(topic, jobs));
+        }
+
+        Wait.await("doctor lists them")
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(rowlock("doctor").out())
+                        .contains(
+                                "Topic dlq.mailer has 3 unhandled dead letters, starting at offset 0 of partition 0.",
+                                read + " has 1 unhandled",
+                                discarded + " has 1 unhandled")
+                        .doesNotContain(jobs + " has"));
+
+        HttpRequest redrive = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + node.httpPort() + "/api/v1/topics/dlq.mailer/redrive"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"all\": true}"))
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(redrive, HttpResponse.BodyHandlers.ofString())
+                        .body())
+                .contains("\"redriven\":3");
+        rowlock("consume " + read + " --group support --from earliest --exit").expectSuccess();
+        rowlock("topic trim " + discarded + " --before latest --yes").expectSuccess();
+
+        Wait.await("doctor lists none")
+                .pollInterval(Duration.ofSeconds(2))
+                .untilAsserted(() -> assertThat(rowlock("doctor").out()).doesNotContain("unhandled"));
     }
 }

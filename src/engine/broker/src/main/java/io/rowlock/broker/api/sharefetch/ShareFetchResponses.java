@@ -71,6 +71,6 @@ final class ShareFetchResponses {
         return new AcquiredRecords()
                 .setFirstOffset(range.firstOffset())
                 .setLastOffset(range.lastOffset())
-                .setDeliveryCount((short) range.deliveryCount());
+                .setDeliveryCount((short) Math.min(Short.MAX_VALUE, range.deliveryCount()));
     }
 }

@@ -109,7 +109,7 @@ public final class ShareSessions {
         forgotten.forEach(held::remove);
         partitionCount += held.size();
         if (partitionCount > PARTITIONS_MAX) {
-            close(session);
+            close(session, false);
             return Update.failed(ErrorCode.SHARE_SESSION_LIMIT_REACHED);
         }
         Update update = new Update(ErrorCode.NONE, new LinkedHashMap<>(held));
@@ -122,16 +122,16 @@ public final class ShareSessions {
         return update;
     }
 
-    /** Closes the member's session, and releases its records. */
+    /** Closes a session at its member's request, and releases its records. */
     synchronized void close(Member member) {
         ShareSession session = sessions.get(member);
         if (session != null) {
-            close(session);
+            close(session, true);
         }
     }
 
     private synchronized void closeAll(OfConnection connection) {
-        List.copyOf(connection.sessions()).forEach(this::close);
+        List.copyOf(connection.sessions()).forEach(session -> close(session, false));
     }
 
     private void closeExpired() {
@@ -139,15 +139,15 @@ public final class ShareSessions {
         for (ShareSession session : List.copyOf(sessions.values())) {
             int lockMs = partitions.settings(session.member.groupId()).recordLockDurationMs();
             if (now - session.usedAtNanos > EXPIRY_MARGIN.plusMillis(lockMs).toNanos()) {
-                close(session);
+                close(session, false);
             }
         }
     }
 
-    private void close(ShareSession session) {
+    private void close(ShareSession session, boolean stopped) {
         remove(session);
         Member member = session.member;
-        session.partitions.keySet().forEach(id -> partitions.release(member.keyOf(id), member.memberId()));
+        session.partitions.keySet().forEach(id -> partitions.release(member.keyOf(id), member.memberId(), stopped));
     }
 
     private void remove(ShareSession session) {

@@ -8,6 +8,8 @@ import io.rowlock.broker.cluster.image.TopicNames;
 import io.rowlock.broker.cluster.placement.TopicService;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.share.deadletter.DeadLetterTopics;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import java.util.ArrayList;
@@ -24,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +87,8 @@ public final class AutoTopicCreation implements TopicService {
             inFlight.removeIf(name -> image.topic(name) != null);
         }
         TopicPlanner planner = new TopicPlanner(image, settings, random, creator::isRepeat, creator.ignoresCase());
+        GroupSettings.DeadLetters deadLetters =
+                settings.groupDefaults().settings().share().deadLetters();
         long room = PER_REQUEST_MAX - names.stream().filter(inFlight::contains).count();
         for (String name : names) {
             errors.put(name, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
@@ -94,7 +99,7 @@ public final class AutoTopicCreation implements TopicService {
                     || awaitRestore(name, image) != null) {
                 continue;
             }
-            TopicDecision decision = planner.plan(name);
+            TopicDecision decision = planner.plan(name, DeadLetterTopics.configsForAutoCreation(name, deadLetters));
             if (decision instanceof Reject reject) {
                 errors.put(name, reject.error());
             } else if (decision instanceof Create create
@@ -117,11 +122,22 @@ public final class AutoTopicCreation implements TopicService {
     public CompletionStage<Map<String, String>> createMissing(
             Collection<String> names, Map<String, String> configs, MetadataImage image) {
         return createMissing(
-                names,
+                names, image, (planner, name) -> unlessAwaited(name, image, () -> planner.plan(name, configs)));
+    }
+
+    private TopicDecision unlessAwaited(String name, MetadataImage image, Supplier<TopicDecision> plan) {
+        return awaitRestore(name, image) == null
+                ? plan.get()
+                : new Reject(ErrorCode.POLICY_VIOLATION, "It has SQL consumers, and awaits its restore.");
+    }
+
+    /** As {@link #createInternal}, with the same replicas, for a share group's dead letters. */
+    public CompletionStage<Map<String, String>> createDeadLetterTopic(
+            String topic, Map<String, String> configs, MetadataImage image) {
+        return createMissing(
+                List.of(topic),
                 image,
-                (planner, name) -> awaitRestore(name, image) == null
-                        ? planner.plan(name, configs)
-                        : new Reject(ErrorCode.POLICY_VIOLATION, "It has SQL consumers, and awaits its restore."));
+                (planner, name) -> unlessAwaited(name, image, () -> planner.planInternal(name, configs)));
     }
 
     @Override

@@ -65,11 +65,7 @@ final class TopicPlanner {
         this.placement = new Placement(image);
     }
 
-    /** Plans a topic with the default settings. */
-    TopicDecision plan(String name) {
-        return plan(name, Map.of());
-    }
-
+    /** Plans a topic with the default numbers of partitions and replicas. */
     TopicDecision plan(String name, Map<String, String> configs) {
         return plan(name, USE_DEFAULT, USE_DEFAULT, configs);
     }

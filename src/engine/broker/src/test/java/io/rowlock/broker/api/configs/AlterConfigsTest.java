@@ -372,19 +372,19 @@ class AlterConfigsTest {
     void groupSettingsAreSetAppendedToAndDeleted() {
         String tags = "streams.rack.aware.assignment.tags";
         String level = "share.isolation.level";
-        assertThat(change(GROUP, "g", op(SET, level, "read_committed"), op(APPEND, tags, "zone")))
+        assertThat(change(GROUP, "g", op(SET, level, "read_uncommitted"), op(APPEND, tags, "zone")))
                 .isEqualTo("NONE");
         assertThat(GroupOverrides.settingsOf("g", cluster.image(), BrokerSettings.DEFAULTS)
                         .share()
                         .readCommitted())
-                .isTrue();
+                .isFalse();
         assertThat(change(GROUP, "g", op(DELETE, level, null), op(APPEND, tags, "rack")))
                 .isEqualTo("NONE");
         assertThat(groupValues("g")).isEqualTo(Map.of(tags, "zone,rack"));
         assertThat(GroupOverrides.settingsOf("g", cluster.image(), BrokerSettings.DEFAULTS)
                         .share()
                         .readCommitted())
-                .isFalse();
+                .isTrue();
 
         AlterConfigsRequest replace =
                 new AlterConfigsRequest().setResources(List.of(replaced(GROUP, "g", level, "read_uncommitted")));

@@ -28,7 +28,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -50,16 +49,6 @@ public final class DeadLetterWriter {
     private static final int FEATURE_LEVEL = 2;
 
     private static final Duration REQUEST_TIMEOUT = DeadLetterAppendService.REPLICATION_TIMEOUT.plusSeconds(5);
-    private static final int BATCH_BYTES_MAX = 16 << 20;
-
-    /** A dead letter adds headers to its record, so the limit of the source topic would not suffice. */
-    private static final Map<String, String> TOPIC_CONFIGS = Map.of(
-            TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name(),
-            "true",
-            "message.timestamp.type",
-            "CreateTime",
-            "max.message.bytes",
-            Integer.toString(BATCH_BYTES_MAX));
 
     /**
      * The broker's services. All are thread-safe.
@@ -99,22 +88,25 @@ public final class DeadLetterWriter {
     }
 
     public boolean isEnabled(GroupSettings.DeadLetters settings) {
-        return settings.topic() != null
+        return settings.hasTopic()
                 && FeatureLevels.finalizedIn(environment.image().get()).level(Feature.SHARE_GROUPS.featureName())
                         >= FEATURE_LEVEL;
     }
 
     /**
      * Writes the first letters, as many as fit into one batch. Completes with the number that may be archived: 0 after a failure,
-     * and all if the group no longer has a dead-letter topic.
+     * and all if the group no longer has a dead-letter topic, or if the records are already in it.
      */
     public CompletionStage<Integer> write(
             String groupId, GroupSettings.DeadLetters settings, Partition source, List<DeadLetter> letters) {
-        if (!isEnabled(settings)) {
+        String name = DeadLetterTopics.nameToUse(
+                groupId, settings, environment.image().get());
+        if (!isEnabled(settings) || name.equals(source.key().topic())) {
             return CompletableFuture.completedFuture(letters.size());
         }
         Job job = new Job(groupId, settings, source, letters);
-        return Stages.call(() -> topic(settings).thenComposeAsync(topic -> send(job, topic), environment.readers()))
+        return Stages.call(
+                        () -> topic(name, settings).thenComposeAsync(topic -> send(job, topic), environment.readers()))
                 .thenApply(count -> {
                     failing.computeIfPresent(
                             source.key(), (key, last) -> last.groupId().equals(groupId) ? null : last);
@@ -123,7 +115,7 @@ public final class DeadLetterWriter {
                 .exceptionally(failure -> {
                     failures.increment();
                     String message = "Share group " + groupId + " cannot write to its dead-letter topic "
-                            + settings.topic() + ", and cannot get past offset "
+                            + name + ", and cannot get past offset "
                             + letters.get(0).offset() + " of " + source + ": " + OutageLogger.reason(failure);
                     failing.put(
                             source.key(),
@@ -133,8 +125,7 @@ public final class DeadLetterWriter {
                 });
     }
 
-    private CompletionStage<TopicInfo> topic(GroupSettings.DeadLetters settings) {
-        String name = Objects.requireNonNull(settings.topic());
+    private CompletionStage<TopicInfo> topic(String name, GroupSettings.DeadLetters settings) {
         if (!name.startsWith(settings.requiredPrefix())) {
             return failed("its name must start with '" + settings.requiredPrefix()
                     + "' (errors.deadletterqueue.topic.name.prefix)");
@@ -146,17 +137,22 @@ public final class DeadLetterWriter {
         if (!settings.autoCreate()) {
             return failed("it does not exist. Create it, or set errors.deadletterqueue.auto.create.topics.enable");
         }
-        return environment.createTopic().apply(name, TOPIC_CONFIGS).thenCompose(errors -> {
-            TopicInfo created = environment.image().get().topic(name);
-            return created == null
-                    ? failed("it cannot be created: " + errors.get(name))
-                    : CompletableFuture.completedFuture(created);
-        });
+        return environment
+                .createTopic()
+                .apply(name, DeadLetterTopics.configsForGroup())
+                .thenCompose(errors -> {
+                    TopicInfo created = environment.image().get().topic(name);
+                    return created == null
+                            ? failed("it cannot be created: " + errors.get(name))
+                            : CompletableFuture.completedFuture(created);
+                });
     }
 
     private CompletionStage<Integer> send(Job job, TopicInfo topic) {
         String enable = TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name();
-        if (!Boolean.parseBoolean(topic.configs().get(enable))) {
+        // A topic with the default name is meant for this group, unless it says otherwise.
+        boolean hasDefaultName = job.settings().topic() == null;
+        if (!Boolean.parseBoolean(topic.configs().getOrDefault(enable, Boolean.toString(hasDefaultName)))) {
             return failed("it needs the setting " + enable + "=true");
         }
         if (LinkedTopic.isLinked(topic.configs()) || LinkedTopic.isSealed(topic.configs())) {
@@ -169,9 +165,15 @@ public final class DeadLetterWriter {
             return failed("its partition " + index + " has no leader");
         }
         PartitionSettings settings = environment.settings().apply(topic);
+        if (hasDefaultName && settings.records().keyRequired()) {
+            return failed("compaction would delete dead letters. It needs the setting cleanup.policy=delete");
+        }
         long now = environment.clock().wallMillis();
         DeadLetterBatch batch = new DeadLetterBatch(
-                job.groupId(), job.source().key(), Math.min(BATCH_BYTES_MAX, InternalBatch.maxBytes(settings)), now);
+                job.groupId(),
+                job.source().key(),
+                Math.min(DeadLetterTopics.RECORD_BYTES_MAX, InternalBatch.maxBytes(settings)),
+                now);
         try {
             OriginalRecords.copy(
                     job.source(),
@@ -207,7 +209,8 @@ public final class DeadLetterWriter {
                                         + job.letters().get(0).offset() + " of "
                                         + job.source().key()
                                         + " has no key and value, because they do not fit into topic " + topic.name()
-                                        + ". Raise its max.message.bytes, which applies up to " + BATCH_BYTES_MAX);
+                                        + ". Raise its max.message.bytes, which applies up to "
+                                        + DeadLetterTopics.RECORD_BYTES_MAX);
                     }
                     return CompletableFuture.completedFuture(batch.count());
                 });

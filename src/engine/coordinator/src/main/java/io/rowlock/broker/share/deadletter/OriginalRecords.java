@@ -15,7 +15,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Copies the timestamps of failed records, and their keys and values if wanted, into their dead letters. Blocks on the disk. */
+/** Copies the timestamps of failed records, and their keys, values and headers if wanted, into their dead letters. Blocks on the disk. */
 final class OriginalRecords {
     private static final System.Logger LOG = System.getLogger(OriginalRecords.class.getName());
     private static final long DECOMPRESSED_BYTES_MAX = 128 << 20;
@@ -108,8 +108,10 @@ final class OriginalRecords {
         try (RecordReader reader = RecordReader.open(batch, DECOMPRESSED_BYTES_MAX)) {
             while (nextOffset() <= batch.lastOffset() && reader.next()) {
                 addMissingUpTo(reader.offset() - 1);
-                if (reader.offset() == nextOffset()) {
-                    add(reader.timestamp(), withContent ? reader.key() : null, withContent ? reader.value() : null);
+                if (reader.offset() == nextOffset() && withContent) {
+                    add(reader.timestamp(), reader.key(), reader.value(), reader.headers());
+                } else if (reader.offset() == nextOffset()) {
+                    add(reader.timestamp(), null, null, List.of());
                 }
             }
         } catch (InvalidRecordsException e) {
@@ -119,11 +121,12 @@ final class OriginalRecords {
 
     private void addMissingUpTo(long offset) {
         while (nextOffset() <= offset) {
-            add(RecordBatch.NO_TIMESTAMP, null, null);
+            add(RecordBatch.NO_TIMESTAMP, null, null, List.of());
         }
     }
 
-    private void add(long timestamp, @Nullable ByteBuf key, @Nullable ByteBuf value) {
-        full = !target.add(letters.get(target.count()), timestamp, key, value);
+    private void add(
+            long timestamp, @Nullable ByteBuf key, @Nullable ByteBuf value, List<RecordReader.Header> headers) {
+        full = !target.add(letters.get(target.count()), timestamp, key, value, headers);
     }
 }

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * parts, and alone on their last attempt, so that one bad record does not take its neighbours to the delivery limit.
  */
 final class Acquisition {
+    /** With a high limit, the waits between later attempts are long, and the neighbours should not share them. */
+    private static final int WHOLE_ATTEMPTS_MAX = 3;
+
     private final OffsetRanges ranges;
     private final AcquireRequest request;
     private final DeliveryRules rules;
@@ -18,7 +21,12 @@ final class Acquisition {
     private final long written;
 
     private final List<AcquiredRange> acquired = new ArrayList<>();
+    private final long countMax;
     private long count;
+
+    /** See {@link OffsetRanges#room}. */
+    private long room;
+
     private boolean skipped;
 
     /** The origin of the next new records. */
@@ -36,10 +44,15 @@ final class Acquisition {
         this.rules = rules;
         this.lockDeadlineNanos = nowNanos + rules.lockNanos();
         this.written = written;
+        this.countMax = Math.min(request.maxRecords(), ranges.freeLocks(rules));
+        this.room = ranges.room(rules);
     }
 
     /** @param batches all batches that the log has from offset {@code from} up to the last of them */
     List<AcquiredRange> run(long from, List<LogBatch> batches) {
+        if (countMax <= 0) {
+            return acquired;
+        }
         long next = from;
         for (LogBatch batch : batches) {
             if (batch.firstOffset() > next) {
@@ -48,7 +61,7 @@ final class Acquisition {
             long first = Math.max(next, batch.firstOffset());
             if (!batch.deliverable()) {
                 skipped |= ranges.skip(first, batch.lastOffset());
-            } else if (!take(first, batch.lastOffset()) || count >= request.maxRecords()) {
+            } else if (!take(first, batch.lastOffset()) || count >= countMax) {
                 break;
             }
             next = batch.lastOffset() + 1;
@@ -63,9 +76,10 @@ final class Acquisition {
 
     /** Acquires from one log batch. Returns false if a limit ends the acquisition. */
     private boolean take(long first, long last) {
-        long room = rules.maxInFlight() - (ranges.end() - ranges.start());
         if (room > 0) {
-            ranges.extendTo(request.recordLimit() ? Math.min(last, ranges.end() + room - 1) : last);
+            long end = ranges.end();
+            ranges.extendTo(request.recordLimit() ? Math.min(last, end + room - 1) : last);
+            room -= ranges.end() - end;
         }
         if (!request.recordLimit() && request.batchSize() > 0 && fresh.size >= request.batchSize()) {
             fresh = new OffsetRange.Origin();
@@ -85,11 +99,11 @@ final class Acquisition {
     }
 
     private long allowance(OffsetRange range) {
-        long allowed = request.recordLimit() ? Math.min(range.size(), request.maxRecords() - count) : range.size();
+        long allowed = request.recordLimit() ? Math.min(range.size(), countMax - count) : range.size();
         if (narrowedTo > 0) {
             return range.origin != lastOrigin || isLastAttempt(range) ? 0 : Math.min(allowed, narrowedTo - count);
         }
-        int excess = range.deliveryCount - Math.max(2, (rules.deliveryLimit() + 1) / 2);
+        int excess = range.attempts() - Math.max(2, Math.min(WHOLE_ATTEMPTS_MAX, (rules.deliveryLimit() + 1) / 2));
         if (excess < 0) {
             return allowed;
         }
@@ -102,7 +116,7 @@ final class Acquisition {
     }
 
     private boolean isLastAttempt(OffsetRange range) {
-        return range.deliveryCount >= rules.deliveryLimit() - 1;
+        return range.attempts() >= rules.deliveryLimit() - 1;
     }
 
     private void lock(OffsetRange range) {

@@ -1,12 +1,12 @@
 package io.rowlock.broker.share.records;
 
-import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.config.group.RetryBackoff;
 import java.util.concurrent.TimeUnit;
 
 /**
  * The group settings that govern record states.
  *
- * @param maxInFlight the limit on the distance from the start offset to the last acquired offset
+ * @param maxInFlight the limit on the acquired records, and on those that are due for another delivery
  * @param deadLetters whether rejected records, and those at the delivery limit, need a dead letter
  */
 public record DeliveryRules(
@@ -15,11 +15,10 @@ public record DeliveryRules(
         int maxInFlight,
         boolean renewEnabled,
         boolean deadLetters,
-        int retryBackoffMs) {
+        RetryBackoff backoff) {
 
-    /** The wait after that many deliveries. */
-    long backoffNanos(int deliveryCount) {
-        return TimeUnit.MILLISECONDS.toNanos((long) Math.min(
-                GroupSettings.Share.RETRY_BACKOFF_MS_MAX, Math.scalb((double) retryBackoffMs, deliveryCount - 1)));
+    /** The wait after that many failed attempts. */
+    long backoffNanos(int attempts) {
+        return TimeUnit.MILLISECONDS.toNanos(backoff.millisAfter(attempts));
     }
 }

@@ -70,12 +70,15 @@ public final class InFlightRecords {
 
     /** Returns the first offset to acquire, or {@link #NO_OFFSET} if the in-flight limit allows none. */
     public long nextOffset(DeliveryRules rules) {
+        if (offsetRanges.freeLocks(rules) <= 0) {
+            return NO_OFFSET;
+        }
         for (OffsetRange offsetRange : offsetRanges.all()) {
             if (offsetRange.isSettled(RecordState.AVAILABLE, written)) {
                 return offsetRange.first;
             }
         }
-        return offsetRanges.end() - offsetRanges.start() < rules.maxInFlight() ? offsetRanges.end() : NO_OFFSET;
+        return offsetRanges.room(rules) > 0 ? offsetRanges.end() : NO_OFFSET;
     }
 
     /** Returns the last offset that acquiring {@code maxRecords} needs from a log without gaps. */
@@ -91,7 +94,7 @@ public final class InFlightRecords {
                 last = offsetRange.last;
             }
         }
-        long room = rules.maxInFlight() - (offsetRanges.end() - offsetRanges.start());
+        long room = offsetRanges.room(rules);
         return room > 0 ? offsetRanges.end() + Math.min(room, missing) - 1 : last;
     }
 
@@ -180,16 +183,28 @@ public final class InFlightRecords {
         return AcknowledgeResult.OK;
     }
 
-    /** Releases all records of a member. */
-    public void releaseAll(String memberId, DeliveryRules rules) {
-        releaseIf(offsetRange -> offsetRange.isAcquiredBy(memberId), rules);
+    /** Releases all records of a member that is gone. One of them may have crashed it, so their deliveries count as attempts. */
+    public void releaseAll(String memberId, DeliveryRules rules, long nowNanos) {
+        releaseIf(offsetRange -> offsetRange.isAcquiredBy(memberId), rules, nowNanos);
+    }
+
+    /** Makes a member's records available after a stop, which is no attempt. The stored state already describes them. */
+    public void returnAll(String memberId) {
+        for (OffsetRange offsetRange : offsetRanges.all()) {
+            if (offsetRange.isAcquiredBy(memberId)) {
+                offsetRange.stopped++;
+                offsetRange.unlock(RecordState.AVAILABLE, 0);
+            }
+        }
+        offsetRanges.normalize(written);
     }
 
     /** Releases the records whose lock has expired, and returns their number. */
     public long expireLocks(DeliveryRules rules, long nowNanos) {
         return releaseIf(
                 offsetRange -> offsetRange.state == RecordState.ACQUIRED && nowNanos - offsetRange.deadlineNanos >= 0,
-                rules);
+                rules,
+                nowNanos);
     }
 
     /** Deadlines are not stored, so a new leader lets each record that was delivered before wait again. */
@@ -207,11 +222,14 @@ public final class InFlightRecords {
         offsetRanges.normalize(written);
     }
 
-    private long releaseIf(Predicate<OffsetRange> which, DeliveryRules rules) {
+    private long releaseIf(Predicate<OffsetRange> which, DeliveryRules rules, long nowNanos) {
         long released = 0;
         for (OffsetRange offsetRange : offsetRanges.all()) {
             if (which.test(offsetRange)) {
                 release(offsetRange, rules);
+                if (rules.backoff().isDefault()) {
+                    offsetRange.backOff(rules, nowNanos);
+                }
                 released += offsetRange.size();
             }
         }
@@ -231,7 +249,7 @@ public final class InFlightRecords {
     }
 
     private void release(OffsetRange offsetRange, DeliveryRules rules) {
-        if (offsetRange.deliveryCount >= rules.deliveryLimit()) {
+        if (offsetRange.attempts() >= rules.deliveryLimit()) {
             giveUp(offsetRange, rules);
         } else {
             unlock(offsetRange, RecordState.AVAILABLE);
@@ -307,7 +325,7 @@ public final class InFlightRecords {
         for (OffsetRange offsetRange : offsetRanges.all()) {
             boolean acquired = offsetRange.state == RecordState.ACQUIRED;
             RecordState state = acquired ? RecordState.AVAILABLE : offsetRange.state;
-            int count = acquired ? offsetRange.deliveryCount - 1 : offsetRange.deliveryCount;
+            int count = acquired ? offsetRange.attempts() - 1 : offsetRange.attempts();
             if (state == RecordState.AVAILABLE && count == 0) {
                 continue;
             }

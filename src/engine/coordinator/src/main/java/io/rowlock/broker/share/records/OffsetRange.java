@@ -16,6 +16,9 @@ final class OffsetRange {
     RecordState state;
     int deliveryCount;
 
+    /** The deliveries that a stop has ended. Members see them in the delivery count, but they are no attempts, and are not stored. */
+    int stopped;
+
     /** Null for complete records, and for those that were never delivered. */
     @Nullable
     Origin origin;
@@ -46,6 +49,11 @@ final class OffsetRange {
         return last - first + 1;
     }
 
+    /** The deliveries that count towards the limit, including the current one. */
+    int attempts() {
+        return deliveryCount - stopped;
+    }
+
     boolean isAcquiredBy(String member) {
         return member.equals(memberId);
     }
@@ -64,6 +72,7 @@ final class OffsetRange {
         heldUntilWrite = next.isComplete() ? 0 : heldUntil;
         if (next.isComplete()) {
             deliveryCount = 0;
+            stopped = 0;
             rejected = false;
         }
         if (deliveryCount == 0) {
@@ -73,15 +82,16 @@ final class OffsetRange {
 
     /** Delays the next delivery, if there was one before and there is another. */
     void backOff(DeliveryRules rules, long nowNanos) {
-        if (state == RecordState.AVAILABLE && deliveryCount > 0 && rules.retryBackoffMs() > 0) {
+        if (state == RecordState.AVAILABLE && rules.backoffNanos(attempts()) > 0) {
             backsOff = true;
-            deadlineNanos = nowNanos + rules.backoffNanos(deliveryCount);
+            deadlineNanos = nowNanos + rules.backoffNanos(attempts());
         }
     }
 
     /** Ends this range before {@code offset}, and returns the rest. */
     OffsetRange splitAt(long offset) {
         OffsetRange rest = new OffsetRange(offset, last, state, deliveryCount);
+        rest.stopped = stopped;
         rest.origin = origin;
         rest.memberId = memberId;
         rest.deadlineNanos = deadlineNanos;
@@ -95,6 +105,7 @@ final class OffsetRange {
     boolean canMerge(OffsetRange next, long written) {
         return state == next.state
                 && deliveryCount == next.deliveryCount
+                && stopped == next.stopped
                 && origin == next.origin
                 && Objects.equals(memberId, next.memberId)
                 && deadlineNanos == next.deadlineNanos

@@ -6,6 +6,12 @@ import java.util.List;
 
 /** The ranges that cover every offset from the start offset up to the end offset. Later offsets were never delivered. */
 final class OffsetRanges {
+    /** So many failed records may wait, for a retry or for their dead letters, before they take the room of new ones. */
+    static final int WAITING_MAX = 10_000;
+
+    /** Limits the size of the stored state, which each acknowledgement writes again. */
+    static final int RANGES_MAX = 10_000;
+
     private final List<OffsetRange> list = new ArrayList<>();
     private long start;
     private long end;
@@ -27,6 +33,32 @@ final class OffsetRanges {
     /** In offset order. The caller may change states, but not offsets. */
     List<OffsetRange> all() {
         return list;
+    }
+
+    /**
+     * How many offsets after the end may be acquired. Complete records take no room, so a record that fails for an hour does not hold up
+     * the later ones.
+     */
+    long room(DeliveryRules rules) {
+        long open = 0;
+        long waiting = 0;
+        for (OffsetRange range : list) {
+            if (range.backsOff || range.state == RecordState.ARCHIVING) {
+                waiting += range.size();
+            } else if (!range.state.isComplete()) {
+                open += range.size();
+            }
+        }
+        return list.size() >= RANGES_MAX ? 0 : rules.maxInFlight() - open - Math.max(0, waiting - WAITING_MAX);
+    }
+
+    /** How many more records may be acquired at all. More than the limit can be due for a retry at once. */
+    long freeLocks(DeliveryRules rules) {
+        long free = rules.maxInFlight();
+        for (OffsetRange range : list) {
+            free -= range.state == RecordState.ACQUIRED ? range.size() : 0;
+        }
+        return free;
     }
 
     /** Adds a range at or after the end offset. */

@@ -9,6 +9,7 @@ import io.rowlock.broker.share.records.DeadLetter;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -16,13 +17,16 @@ class DeadLetterBatchTest {
     private static final int MAX_BYTES = 2_000;
     private static final DeadLetter LETTER = new DeadLetter(7, 5, false);
 
+    private static final List<RecordReader.Header> HEADERS = List.of(
+            new RecordReader.Header(Unpooled.wrappedBuffer(new byte[] {'h'}), Unpooled.wrappedBuffer(new byte[200])));
+
     private final DeadLetterBatch batch =
             new DeadLetterBatch("group", new PartitionKey(new UUID(1, 1), "topic", 0), MAX_BYTES, 0);
 
     @Test
     void aBatchStaysWithinTheLimitOfItsTopic() {
         int added = 0;
-        while (batch.add(LETTER, 9, null, Unpooled.wrappedBuffer(new byte[100]))) {
+        while (batch.add(LETTER, 9, null, Unpooled.wrappedBuffer(new byte[100]), HEADERS)) {
             added++;
         }
 
@@ -35,8 +39,8 @@ class DeadLetterBatchTest {
     @Test
     void aRecordThatNeverFitsGetsOnlyHeaders() throws InvalidRecordsException {
         ByteBuf large = Unpooled.wrappedBuffer(new byte[MAX_BYTES]);
-        assertThat(batch.add(LETTER, 9, null, large)).isTrue();
-        assertThat(batch.add(LETTER, 9, null, large)).isFalse();
+        assertThat(batch.add(LETTER, 9, null, large, HEADERS)).isTrue();
+        assertThat(batch.add(LETTER, 9, null, large, HEADERS)).isFalse();
         assertThat(batch.omitsContent()).isTrue();
 
         try (RecordReader reader = RecordReader.open(new RecordBatch(batch.build()), MAX_BYTES)) {

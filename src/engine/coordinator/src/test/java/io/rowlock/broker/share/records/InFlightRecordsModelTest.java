@@ -2,6 +2,7 @@ package io.rowlock.broker.share.records;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.config.group.RetryBackoff;
 import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.coordinator.store.share.ShareState.RecordState;
 import io.rowlock.protocol.ErrorCode;
@@ -23,6 +24,7 @@ class InFlightRecordsModelTest {
     private static final class Offset {
         RecordState state = RecordState.AVAILABLE;
         int count;
+        int stopped;
         String member = "";
         long deadline;
         boolean held;
@@ -47,7 +49,7 @@ class InFlightRecordsModelTest {
         History(Random random) {
             this.random = random;
             this.rules = new DeliveryRules(
-                    20, 2 + random.nextInt(5), 10 + random.nextInt(40), true, random.nextBoolean(), 0);
+                    20, 2 + random.nextInt(5), 10 + random.nextInt(40), true, random.nextBoolean(), RetryBackoff.of(0));
             for (int first = 0, last; first < OFFSETS; first = last + 1) {
                 last = Math.min(OFFSETS - 1, first + random.nextInt(BATCH_MAX));
                 // Kind 0 is a compaction gap, and kind 1 an aborted batch.
@@ -63,7 +65,7 @@ class InFlightRecordsModelTest {
             for (; records.startOffset() < OFFSETS; now++) {
                 assertThat(now).as("steps until every record is complete").isLessThan(50_000);
                 String member = "m" + random.nextInt(3);
-                switch (random.nextInt(12)) {
+                switch (random.nextInt(13)) {
                     case 0, 1, 2 -> acquire(member);
                     case 3, 4, 5, 6, 7 -> acknowledge();
                     case 8 -> {
@@ -71,10 +73,11 @@ class InFlightRecordsModelTest {
                         release(offset -> offset.deadline <= now);
                     }
                     case 9 -> {
-                        records.releaseAll(member, rules);
+                        records.releaseAll(member, rules, now);
                         release(offset -> offset.member.equals(member));
                     }
                     case 10 -> archive();
+                    case 11 -> stop(member);
                     default -> write();
                 }
             }
@@ -111,9 +114,12 @@ class InFlightRecordsModelTest {
                 records.cancel(member, acquired);
                 return;
             }
+            long locked = model.stream()
+                    .filter(offset -> offset.state == RecordState.ACQUIRED)
+                    .count();
+            assertThat(locked + count).isLessThan(rules.maxInFlight() + BATCH_MAX);
             for (AcquiredRange range : acquired) {
-                assertThat(range.lastOffset() - records.startOffset()).isLessThan(rules.maxInFlight() + BATCH_MAX);
-                assertThat(range.deliveryCount())
+                assertThat(range.deliveryCount() - at(range.firstOffset()).stopped)
                         .isLessThan(rules.deliveryLimit() + (count == 1 || rules.deliveryLimit() == 2 ? 1 : 0));
                 for (long i = range.firstOffset(); i <= range.lastOffset(); i++) {
                     Offset offset = at(i);
@@ -123,6 +129,16 @@ class InFlightRecordsModelTest {
                     offset.state = RecordState.ACQUIRED;
                     offset.member = member;
                     offset.deadline = now + rules.lockNanos();
+                }
+            }
+        }
+
+        private void stop(String member) {
+            records.returnAll(member);
+            for (Offset offset : model) {
+                if (offset.state == RecordState.ACQUIRED && offset.member.equals(member)) {
+                    offset.state = RecordState.AVAILABLE;
+                    offset.stopped++;
                 }
             }
         }
@@ -163,7 +179,8 @@ class InFlightRecordsModelTest {
 
         private void unlock(Offset offset, boolean reject) {
             RecordState failed = rules.deadLetters() ? RecordState.ARCHIVING : RecordState.ARCHIVED;
-            offset.state = reject || offset.count >= rules.deliveryLimit() ? failed : RecordState.AVAILABLE;
+            offset.state =
+                    reject || offset.count - offset.stopped >= rules.deliveryLimit() ? failed : RecordState.AVAILABLE;
             offset.held = true;
         }
 
@@ -195,6 +212,8 @@ class InFlightRecordsModelTest {
                         offset.state = RecordState.AVAILABLE;
                         offset.count--;
                     }
+                    offset.count -= offset.stopped;
+                    offset.stopped = 0;
                 }
             }
         }

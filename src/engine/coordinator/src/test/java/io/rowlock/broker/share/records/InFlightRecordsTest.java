@@ -6,10 +6,14 @@ import static io.rowlock.broker.share.records.Acknowledgement.Type.RELEASE;
 import static io.rowlock.broker.share.records.Acknowledgement.Type.RENEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rowlock.broker.config.BrokerSettings;
+import io.rowlock.broker.config.group.GroupSettings;
+import io.rowlock.broker.config.group.RetryBackoff;
 import io.rowlock.broker.coordinator.store.share.ShareState;
 import io.rowlock.broker.coordinator.store.share.ShareState.Range;
 import io.rowlock.broker.coordinator.store.share.ShareState.RecordState;
 import io.rowlock.protocol.ErrorCode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class InFlightRecordsTest {
     private static final long LOCK = 1_000;
 
-    private DeliveryRules rules = new DeliveryRules(LOCK, 5, 100, true, false, 0);
+    private DeliveryRules rules = new DeliveryRules(LOCK, 5, 100, true, false, RetryBackoff.of(0));
     private InFlightRecords records = new InFlightRecords(0);
     private List<LogBatch> log = batchesOf(10);
 
@@ -74,13 +78,86 @@ class InFlightRecordsTest {
     }
 
     @Test
-    void theInFlightLimitCountsFromTheStartOffset() {
+    void completeRecordsTakeNoRoomOfTheInFlightLimit() {
         assertThat(acquire(500)).isEqualTo("0-99x1");
-        acknowledge(5, 99, ACCEPT);
         assertThat(acquire(500)).isEmpty();
+        acknowledge(5, 99, ACCEPT);
+        assertThat(describe(acquire(new AcquireRequest("a", 500, true, 0)))).isEqualTo("100-194x1");
+        assertThat(acquire(500)).isEmpty();
+    }
 
-        acknowledge(0, 3, ACCEPT);
-        assertThat(describe(acquire(new AcquireRequest("a", 500, true, 0)))).isEqualTo("100-103x1");
+    @Test
+    void waitingRecordsTakeNoRoomUpToALimitAndThenShareTheLocks() {
+        rules = new DeliveryRules(LOCK, 5, 100, true, false, RetryBackoff.of(1_000));
+        log = batchesOf(1_000);
+        AcquireRequest request = new AcquireRequest("a", 500, true, 0);
+        long released = 0;
+        for (List<AcquiredRange> next = acquire(request); !next.isEmpty(); next = acquire(request)) {
+            acknowledge(next.get(0).firstOffset(), next.get(0).lastOffset(), RELEASE);
+            released += next.get(0).size();
+            write();
+        }
+        assertThat(released).isEqualTo(OffsetRanges.WAITING_MAX + 100);
+
+        records.expireBackoffs(Long.MAX_VALUE / 2);
+        assertThat(describe(acquire(request))).isEqualTo("0-99x2");
+        assertThat(acquire(request)).isEmpty();
+    }
+
+    @Test
+    void theNumberOfRangesIsLimited() {
+        rules = new DeliveryRules(LOCK, 5, 10_000, true, true, RetryBackoff.of(0));
+        log = batchesOf(10_000);
+        assertThat(acquire(1)).isEqualTo("0-9999x1");
+        List<Acknowledgement> alternating = LongStream.range(0, OffsetRanges.RANGES_MAX)
+                .mapToObj(offset -> new Acknowledgement(offset, offset, offset % 2 == 0 ? REJECT : ACCEPT))
+                .toList();
+        records.acknowledge("a", alternating, rules, 0);
+        write();
+
+        assertThat(acquire(1)).isEmpty();
+        records.archive(records.deadLetters(1));
+        assertThat(acquire(1)).isEqualTo("10000-19999x1");
+    }
+
+    @Test
+    void atTheDefaultsARecordIsRetriedForAboutAnHourAndThenBecomesADeadLetter() {
+        GroupSettings.Share defaults =
+                BrokerSettings.DEFAULTS.groupDefaults().settings().share();
+        rules = new DeliveryRules(
+                LOCK,
+                defaults.deliveryCountLimit(),
+                100,
+                true,
+                defaults.deadLetters().hasTopic(),
+                defaults.retryBackoff());
+        log = List.of(batch(0, 0, true));
+        List<Long> waits = new ArrayList<>();
+        while (!acquire(1).isEmpty()) {
+            // A crashing worker must not use up the attempts any sooner.
+            records.releaseAll("a", rules, 0);
+            write();
+            long wait = records.nanosUntilExpiry(0);
+            waits.add(wait == Long.MAX_VALUE ? 0 : Duration.ofNanos(wait).toSeconds());
+            records.expireBackoffs(wait);
+        }
+
+        assertThat(waits).startsWith(0L, 2L, 4L, 8L).endsWith(300L, 0L);
+        assertThat(Duration.ofSeconds(waits.stream().mapToLong(Long::longValue).sum()))
+                .isBetween(Duration.ofMinutes(55), Duration.ofMinutes(65));
+        assertThat(records.deadLetters(10)).containsExactly(new DeadLetter(0, 20, false));
+    }
+
+    @Test
+    void aStopIsNoAttempt() {
+        for (int delivery = 1; delivery <= 30; delivery++) {
+            assertThat(acquire(10)).isEqualTo("0-9x" + delivery);
+            records.returnAll("a");
+        }
+        acquire(10);
+        acknowledge(0, 9, RELEASE);
+
+        assertThat(write().ranges()).containsExactly(new Range(0, 9, RecordState.AVAILABLE, 1));
     }
 
     @Test
@@ -89,7 +166,7 @@ class InFlightRecordsTest {
         List<String> deliveries = new ArrayList<>();
         for (int i = 0; i < 7; i++) {
             deliveries.add(acquire(500));
-            records.releaseAll("a", rules);
+            records.releaseAll("a", rules, 0);
             write();
         }
 
@@ -105,7 +182,7 @@ class InFlightRecordsTest {
         assertThat(records.expireLocks(rules, LOCK)).isEqualTo(8);
         assertThat(records.nanosUntilExpiry(LOCK)).isEqualTo(LOCK / 2);
         assertThat(acknowledge(3, 4, ACCEPT)).isEqualTo(ErrorCode.INVALID_RECORD_STATE);
-        rules = new DeliveryRules(LOCK, 5, 100, false, false, 0);
+        rules = new DeliveryRules(LOCK, 5, 100, false, false, RetryBackoff.of(0));
         assertThat(acknowledge(2, 3, RENEW)).isEqualTo(ErrorCode.INVALID_RECORD_STATE);
         assertThat(acknowledge(2, 3, ACCEPT)).isEqualTo(ErrorCode.NONE);
     }
@@ -136,7 +213,7 @@ class InFlightRecordsTest {
 
     @Test
     void aDeadLetterFollowsTheDurableRejectionAndSurvivesAReload() {
-        rules = new DeliveryRules(LOCK, 5, 100, true, true, 0);
+        rules = new DeliveryRules(LOCK, 5, 100, true, true, RetryBackoff.of(0));
         acquire(10);
         acknowledge(0, 0, REJECT);
         assertThat(records.deadLetters(10)).isEmpty();
@@ -162,7 +239,7 @@ class InFlightRecordsTest {
 
     @Test
     void aReleasedRecordWaitsTwiceAsLongEachTimeWhileOthersContinue() {
-        rules = new DeliveryRules(LOCK, 5, 100, true, false, 20_000);
+        rules = new DeliveryRules(LOCK, 5, 100, true, false, RetryBackoff.of(20_000));
         log = batchesOf(1);
         int delivery = 0;
         for (int seconds : List.of(20, 40, 60, 60)) {
@@ -180,7 +257,7 @@ class InFlightRecordsTest {
 
     @Test
     void aNewLeaderWaitsByTheStoredDeliveryCount() {
-        rules = new DeliveryRules(LOCK, 5, 100, true, false, 1);
+        rules = new DeliveryRules(LOCK, 5, 100, true, false, RetryBackoff.of(1));
         acquire(10);
         acknowledge(0, 4, Acknowledgement.Type.RELEASE);
         records = new InFlightRecords(write(), 300, rules);

@@ -54,27 +54,27 @@ public final class GroupConfigs {
             .withMax(60_000, 30_000, 3_600_000);
 
     static final GroupSetting DELIVERY_COUNT_LIMIT = GroupSetting.number(
-                    "share.delivery.count.limit", 5, 2, 10, "The maximum number of delivery attempts for a record.")
+                    "share.delivery.count.limit", 20, 2, 25, "The maximum number of delivery attempts for a record.")
             .withMin(2, 2, 5)
-            .withMax(10, 5, 25);
+            .withMax(25, 5, 25);
 
     static final GroupSetting MAX_RECORD_LOCKS = GroupSetting.number(
                     "share.partition.max.record.locks",
                     2_000,
                     100,
                     10_000,
-                    "The maximum number of in-flight records of a group in one partition.")
+                    "The maximum number of records that a group's members have locked in one partition.")
             .withMin(100, 100, 2_000)
             .withMax(4_000, 2_000, 10_000);
 
     static final GroupSetting AUTO_OFFSET_RESET =
-            GroupSetting.of(Setting.named("share.auto.offset.reset", STRING, "latest")
+            GroupSetting.of(Setting.named("share.auto.offset.reset", STRING, "earliest")
                     .validatedBy(OffsetReset::violation)
                     .documented("Where the group starts in a partition that it has not read yet: earliest, latest, or"
                             + " by_duration:PnDTnHnMnS for the records of that recent period."));
 
     static final GroupSetting ISOLATION_LEVEL =
-            GroupSetting.of(Setting.named("share.isolation.level", STRING, "read_uncommitted")
+            GroupSetting.of(Setting.named("share.isolation.level", STRING, "read_committed")
                     .validatedBy(oneOf("read_committed", "read_uncommitted"))
                     .documented("With read_committed, members receive no records of open or aborted transactions."));
 
@@ -84,30 +84,31 @@ public final class GroupConfigs {
 
     /** Kafka lacks this setting, so only groups that set it describe it. */
     static final GroupSetting RETRY_BACKOFF = GroupSetting.of(
-                    Setting.named("share.retry.backoff.ms", INT, "0")
-                            .validatedBy(ValueRule.between(0, GroupSettings.Share.RETRY_BACKOFF_MS_MAX))
+                    Setting.named("share.retry.backoff.ms", INT, null)
+                            .validatedBy(ValueRule.between(0, RetryBackoff.CHOSEN_MAX_MS))
                             .documented(
-                                    "How long a released record waits for its next delivery, in milliseconds. The time doubles with each delivery, up to 60000."))
+                                    "How long a released record waits for its next delivery, in milliseconds. The time doubles with each attempt, up to 60000."
+                                            + " Without a value, the first retry is immediate, and the later ones wait from 2 s up to 5 minutes."))
             .asInternal();
 
     static final GroupSetting DEAD_LETTER_TOPIC = GroupSetting.of(Setting.named(
-                    "errors.deadletterqueue.topic.name", STRING, "")
+                    "errors.deadletterqueue.topic.name", STRING, null)
             .validatedBy(value ->
                     value.startsWith("__") ? "a topic name that does not start with __" : topicNameViolation(value))
             .documented("The topic that receives a share group's rejected records, and those that reach the"
-                    + " delivery limit. Empty means none."));
+                    + " delivery limit. Without a value, it is dlq.GROUP. Empty means none."));
 
-    static final GroupSetting DEAD_LETTER_COPY =
-            GroupSetting.of(Setting.named("errors.deadletterqueue.copy.record.enable", BOOLEAN, "false")
-                    .documented("Whether a dead-letter record has the original key and value, and not only headers"
-                            + " that locate the original."));
+    static final GroupSetting DEAD_LETTER_COPY = GroupSetting.of(Setting.named(
+                    "errors.deadletterqueue.copy.record.enable", BOOLEAN, "true")
+            .documented("Whether a dead-letter record has the original key, value and headers, and not only headers"
+                    + " that locate the original."));
 
     static final Setting DEAD_LETTER_PREFIX = Setting.named("errors.deadletterqueue.topic.name.prefix", STRING, "dlq.")
             .validatedBy(GroupConfigs::topicNameViolation)
             .documented("The prefix that the name of a dead-letter topic must have. Empty allows any name.");
 
     static final Setting DEAD_LETTER_AUTO_CREATE = Setting.named(
-                    "errors.deadletterqueue.auto.create.topics.enable", BOOLEAN, "false")
+                    "errors.deadletterqueue.auto.create.topics.enable", BOOLEAN, "true")
             .documented("Whether a share group's dead-letter topic is created if it does not exist.");
 
     static final Setting MAX_SHARE_SESSIONS = Setting.named("group.share.max.share.sessions", INT, "2000")

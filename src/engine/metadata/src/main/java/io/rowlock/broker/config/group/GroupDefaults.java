@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A node's defaults and bounds for group settings. Validates, resolves and describes a group's own values. Immutable. */
 public final class GroupDefaults {
@@ -39,11 +40,17 @@ public final class GroupDefaults {
     public void checkConsistency() {
         for (GroupSetting setting : GroupConfigs.definitions()) {
             Setting brokerDefault = setting.brokerDefault();
-            if (brokerDefault != null) {
+            if (brokerDefault != null && !yieldsToBounds(setting, brokerDefault)) {
                 checkBounds(setting, brokerDefault.name(), broker(brokerDefault));
             }
         }
         checkHeartbeats(Map.of(), "group.");
+    }
+
+    /** The default delivery limit is above Kafka's upper bound, which a broker's settings may name. */
+    private boolean yieldsToBounds(GroupSetting setting, Setting brokerDefault) {
+        return setting.equals(GroupConfigs.DELIVERY_COUNT_LIMIT)
+                && brokerValues.apply(brokerDefault).get(0).source() == SettingSource.DEFAULT_CONFIG;
     }
 
     /**
@@ -71,7 +78,7 @@ public final class GroupDefaults {
      */
     public GroupSettings resolve(Map<String, String> own) {
         String policy = broker(GroupConfigs.MIGRATION_POLICY).toLowerCase(Locale.ROOT);
-        String deadLetterTopic = value(GroupConfigs.DEAD_LETTER_TOPIC, own);
+        String backoff = valueOrNull(GroupConfigs.RETRY_BACKOFF, own);
         return new GroupSettings(
                 new GroupSettings.Consumer(
                         membership(MembershipConfigs.CONSUMER, own),
@@ -87,12 +94,12 @@ public final class GroupDefaults {
                         value(GroupConfigs.ISOLATION_LEVEL, own).equals("read_committed"),
                         Boolean.parseBoolean(value(GroupConfigs.RENEW_ENABLE, own)),
                         new GroupSettings.DeadLetters(
-                                deadLetterTopic.isEmpty() ? null : deadLetterTopic,
+                                valueOrNull(GroupConfigs.DEAD_LETTER_TOPIC, own),
                                 Boolean.parseBoolean(value(GroupConfigs.DEAD_LETTER_COPY, own)),
                                 broker(GroupConfigs.DEAD_LETTER_PREFIX),
                                 Boolean.parseBoolean(broker(GroupConfigs.DEAD_LETTER_AUTO_CREATE))),
                         Integer.parseInt(broker(GroupConfigs.MAX_SHARE_SESSIONS)),
-                        number(GroupConfigs.RETRY_BACKOFF, own)),
+                        backoff == null ? RetryBackoff.DEFAULT : RetryBackoff.of(Integer.parseInt(backoff))),
                 new GroupSettings.Streams(
                         membership(MembershipConfigs.STREAMS, own),
                         number(GroupConfigs.STANDBY_REPLICAS, own),
@@ -125,7 +132,10 @@ public final class GroupDefaults {
         }
         Setting brokerDefault = setting.brokerDefault();
         String ownDefault = setting.own().defaultValue();
-        if (brokerDefault != null) {
+        if (brokerDefault != null && yieldsToBounds(setting, brokerDefault)) {
+            candidates.add(new Candidate(
+                    brokerDefault.name(), clamp(setting, broker(brokerDefault)), SettingSource.DEFAULT_CONFIG));
+        } else if (brokerDefault != null) {
             candidates.addAll(brokerValues.apply(brokerDefault));
         } else if (ownDefault != null) {
             candidates.add(new Candidate(setting.name(), ownDefault, SettingSource.DEFAULT_CONFIG));
@@ -189,6 +199,11 @@ public final class GroupDefaults {
 
     private String value(GroupSetting setting, Map<String, String> own) {
         return candidates(setting, own).get(0).value();
+    }
+
+    private @Nullable String valueOrNull(GroupSetting setting, Map<String, String> own) {
+        List<Candidate> candidates = candidates(setting, own);
+        return candidates.isEmpty() ? null : candidates.get(0).value();
     }
 
     private String broker(Setting setting) {

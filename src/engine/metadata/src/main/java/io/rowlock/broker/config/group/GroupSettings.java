@@ -40,19 +40,25 @@ public record GroupSettings(Consumer consumer, Share share, Streams streams) {
             boolean renewEnabled,
             DeadLetters deadLetters,
             int maxShareSessions,
-            int retryBackoffMs) {
-
-        /** A waiting record holds the window of in-flight records, so later ones may wait as long. */
-        public static final int RETRY_BACKOFF_MS_MAX = 60_000;
-    }
+            RetryBackoff retryBackoff) {}
 
     /**
-     * The dead-letter settings of a share group (KIP-1191). The topic must also have {@code errors.deadletterqueue.group.enable}.
+     * The dead-letter settings of a share group (KIP-1191).
      *
-     * @param topic null if the group has none. It has not been checked against {@code requiredPrefix}
-     * @param copyRecord whether the original key and value are written too
+     * @param topic null for the group's default topic, and empty for none. It has not been checked against {@code requiredPrefix}
+     * @param copyRecord whether the original key, value and headers are written too
      */
-    public record DeadLetters(@Nullable String topic, boolean copyRecord, String requiredPrefix, boolean autoCreate) {}
+    public record DeadLetters(@Nullable String topic, boolean copyRecord, String requiredPrefix, boolean autoCreate) {
+
+        public boolean hasTopic() {
+            return topic == null || !topic.isEmpty();
+        }
+
+        /** The start of the default topics' names. */
+        public String defaultPrefix() {
+            return requiredPrefix.isEmpty() ? "dlq." : requiredPrefix;
+        }
+    }
 
     /** The settings of a streams group (KIP-1071). */
     public record Streams(

@@ -19,25 +19,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GroupDefaultsTest {
 
-    private static final GroupDefaults KAFKA = BrokerSettings.DEFAULTS.groupDefaults();
+    private static final GroupDefaults DEFAULTS = BrokerSettings.DEFAULTS.groupDefaults();
 
     @Test
-    void theDefaultsAreKafkas() {
+    void theDefaultsAreKafkasExceptThatAQueueLosesNothing() {
         Membership unlimited = new Membership(45_000, 5_000, 1_000, Integer.MAX_VALUE);
-        assertThat(KAFKA.settings())
+        assertThat(DEFAULTS.settings())
                 .isEqualTo(new GroupSettings(
                         new GroupSettings.Consumer(unlimited, List.of("uniform", "range"), true, true),
                         new GroupSettings.Share(
                                 new Membership(45_000, 5_000, 1_000, 200),
                                 30_000,
-                                5,
+                                20,
                                 2_000,
-                                OffsetReset.LATEST,
-                                false,
+                                OffsetReset.EARLIEST,
                                 true,
-                                new DeadLetters(null, false, "dlq.", false),
+                                true,
+                                new DeadLetters(null, true, "dlq.", true),
                                 2_000,
-                                0),
+                                RetryBackoff.DEFAULT),
                         new GroupSettings.Streams(unlimited, 0, 2, 3_000, 60_000, 10_000, List.of())));
     }
 
@@ -70,7 +70,7 @@ class GroupDefaultsTest {
     @CsvSource(delimiter = '|', textBlock = """
             consumer.session.timeout.ms        | 44999             | group.consumer.min.session.timeout.ms
             share.heartbeat.interval.ms        | 15001             | must be in the range 5000 to 15000
-            share.delivery.count.limit         | 11                | group.share.max.delivery.count.limit
+            share.delivery.count.limit         | 26                | group.share.max.delivery.count.limit
             share.record.lock.duration.ms      | soon              | Invalid value soon
             streams.num.standby.replicas       | 3                 | group.streams.max.standby.replicas
             share.auto.offset.reset            | none              | earliest, latest, or by_duration:
@@ -84,7 +84,7 @@ class GroupDefaultsTest {
             share.isolation.levl               | read_committed    | did you mean share.isolation.level?
             """)
     void invalidValuesAreRejected(String name, String value, String message) {
-        assertThatThrownBy(() -> KAFKA.accept(Map.of(name, value)))
+        assertThatThrownBy(() -> DEFAULTS.accept(Map.of(name, value)))
                 .isInstanceOf(InvalidSettingException.class)
                 .hasMessageContaining(message);
     }
@@ -92,7 +92,7 @@ class GroupDefaultsTest {
     @Test
     void noSettingAcceptsANulCharacter() {
         GroupConfigs.all()
-                .forEach(setting -> assertThatThrownBy(() -> KAFKA.accept(Map.of(setting.name(), "1\0x")))
+                .forEach(setting -> assertThatThrownBy(() -> DEFAULTS.accept(Map.of(setting.name(), "1\0x")))
                         .isInstanceOf(InvalidSettingException.class));
     }
 
@@ -113,14 +113,38 @@ class GroupDefaultsTest {
 
     @Test
     void aStoredValueOutsideThisNodesBoundsCountsAsTheNearestBound() {
-        Map<String, String> own = Map.of("share.record.lock.duration.ms", "1000", "share.delivery.count.limit", "25");
-        assertThat(KAFKA.resolve(own).share().recordLockDurationMs()).isEqualTo(15_000);
-        assertThat(KAFKA.resolve(own).share().deliveryCountLimit()).isEqualTo(10);
+        Map<String, String> own = Map.of("share.record.lock.duration.ms", "1000", "share.delivery.count.limit", "30");
+        assertThat(DEFAULTS.resolve(own).share().recordLockDurationMs()).isEqualTo(15_000);
+        assertThat(DEFAULTS.resolve(own).share().deliveryCountLimit()).isEqualTo(25);
     }
 
     @Test
     void aStoredValueOfALaterReleaseIsIgnored() {
-        assertThat(KAFKA.resolve(Map.of("share.auto.offset.reset", "later", "share.later", "1")))
-                .isEqualTo(KAFKA.settings());
+        assertThat(DEFAULTS.resolve(Map.of("share.auto.offset.reset", "later", "share.later", "1")))
+                .isEqualTo(DEFAULTS.settings());
+    }
+
+    @Test
+    void theDefaultDeliveryLimitYieldsToABrokersBound() {
+        String max = "group.share.max.delivery.count.limit";
+        assertThat(BrokerSettings.of(Map.of(max, "10"))
+                        .groupDefaults()
+                        .settings()
+                        .share()
+                        .deliveryCountLimit())
+                .isEqualTo(10);
+        assertThatThrownBy(() -> BrokerSettings.of(Map.of(max, "5", "group.share.delivery.count.limit", "6")))
+                .hasMessageContaining(max);
+    }
+
+    @Test
+    void explicitValuesOfAQueueKeepTheirMeaning() {
+        GroupSettings.Share share = DEFAULTS.resolve(DEFAULTS.accept(
+                        Map.of("errors.deadletterqueue.topic.name", "", "share.retry.backoff.ms", "1000")))
+                .share();
+
+        assertThat(share.deadLetters().hasTopic()).isFalse();
+        assertThat(share.retryBackoff().millisAfter(1)).isEqualTo(1_000);
+        assertThat(share.retryBackoff().millisAfter(19)).isEqualTo(60_000);
     }
 }

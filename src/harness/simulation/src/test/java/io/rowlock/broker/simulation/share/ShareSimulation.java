@@ -39,7 +39,9 @@ public class ShareSimulation extends SeededSimulation {
                         .filter(kind -> !OMITTED_FAULTS.contains(kind.name()))
                         .toList());
         cluster.createTopic(1 + world.random.nextInt(2));
-        workload.configureGroup();
+        if (hasDeadLetterTopic()) {
+            workload.createDeadLetterTopic();
+        }
         cluster.nodes.forEach(SimNode::start);
         advance(cluster, 1);
         workload.start();
@@ -62,6 +64,18 @@ public class ShareSimulation extends SeededSimulation {
         faults.begin();
         advance(cluster, 20);
         faults.end();
+    }
+
+    boolean hasDeadLetterTopic() {
+        return true;
+    }
+
+    /** The leaders create the dead-letter topic, while the faults have already begun. */
+    public static final class NewDeadLetterTopic extends ShareSimulation {
+        @Override
+        boolean hasDeadLetterTopic() {
+            return false;
+        }
     }
 
     /** Loses records that the group has consumed, which the random faults never do. */

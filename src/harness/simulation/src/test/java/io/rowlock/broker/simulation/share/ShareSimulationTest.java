@@ -39,6 +39,12 @@ class ShareSimulationTest {
     }
 
     @Test
+    @Simulation
+    void noRecordIsLostWhileTheBrokerCreatesTheDeadLetterTopic() throws InterruptedException {
+        new ShareSimulation.NewDeadLetterTopic().assertPasses(16, "dead letters");
+    }
+
+    @Test
     void aSeedIsOneHistory() {
         assertThat(simulation.run(1)).hasToString(simulation.run(1).toString());
     }

@@ -1,8 +1,5 @@
 package io.rowlock.broker.simulation.share;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.store.NewTopic;
@@ -42,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 final class ShareWorkload implements Invariant {
     static final String GROUP = "workers";
 
-    private static final UUID DEAD_LETTERS = new UUID(12, 12);
+    private static final String DEAD_LETTERS = "dlq." + GROUP;
     private static final int MEMBERS = 3;
 
     private final SimCluster cluster;
@@ -63,26 +60,13 @@ final class ShareWorkload implements Invariant {
         this.history = new ClientHistory(cluster);
     }
 
-    /** Call before the nodes start. A node that has not loaded the group's settings yet archives rejected records without dead letters. */
-    void configureGroup() {
-        Map<String, String> settings = Map.of(
-                "errors.deadletterqueue.topic.name", "dlq.topic",
-                "errors.deadletterqueue.copy.record.enable", "true",
-                "share.auto.offset.reset", "earliest");
-        Wait.result(world.store.updateEntries(entries -> {
-            GroupOverrides.replace(entries, Map.of(GROUP, settings));
-            return true;
-        }));
-        Map<String, String> configs = Map.of("errors.deadletterqueue.group.enable", "true");
+    /** Otherwise the broker creates the topic, with the replicas that are usable at that time. */
+    void createDeadLetterTopic() {
         Wait.result(world.store.createTopics(
-                List.of(new NewTopic(DEAD_LETTERS, "dlq.topic", false, List.of(List.of(2, 3, 1)), configs))));
+                List.of(new NewTopic(new UUID(12, 12), DEAD_LETTERS, false, List.of(List.of(2, 3, 1)), Map.of()))));
     }
 
     void start() {
-        // A node that has the topic also has the settings, which were stored before it.
-        assertThat(cluster.nodes)
-                .as("nodes that know the dead-letter topic")
-                .allMatch(node -> Objects.requireNonNull(node.run()).replica(DEAD_LETTERS, 0) != null);
         for (int partition = 0; partition < cluster.topic.partitions(); partition++) {
             world.groupStore.shares().restore(Map.of(key(partition), ShareState.startingAt(ShareState.NO_OFFSET)));
             String name = "producer-" + partition;
@@ -155,9 +139,10 @@ final class ShareWorkload implements Invariant {
     }
 
     private @Nullable PartitionView deadLetterView() {
+        TopicInfo topic = cluster.image().topic(DEAD_LETTERS);
         for (SimNode node : cluster.nodes) {
             SimBrokerProcess run = node.run();
-            Partition replica = run == null ? null : run.replica(DEAD_LETTERS, 0);
+            Partition replica = run == null || topic == null ? null : run.replica(topic.id(), 0);
             if (replica != null && replica.view().checkLeader(-1) == ErrorCode.NONE) {
                 return replica.view();
             }

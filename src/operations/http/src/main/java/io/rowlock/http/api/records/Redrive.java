@@ -245,7 +245,7 @@ final class Redrive {
         return letter.key() != null || letter.value() != null;
     }
 
-    /** A share group's dead letter never has the original headers, and by default no key or value either. */
+    /** A share group's dead letter can lack the original's headers, or its key and value too. */
     private @Nullable IncomingRecord original(IncomingRecord letter, DeadLetter origin, @Nullable Integer partition) {
         boolean hasCopy = hasCopy(letter);
         Long offset = origin.offset();

@@ -41,6 +41,7 @@ record Alert(
                     "consumer-beyond-end",
                     "unknown-retention-consumer",
                     "dead-letters-failing",
+                    "unhandled-dead-letters",
                     "database-login-failing",
                     "certificate-expiring",
                     "certificate-expired",
