@@ -71,7 +71,7 @@ class ShareSimulationTest {
     @SafetyTier
     void findsARunningWriteThatCoversALaterOne() throws Exception {
         Change change = new Change("share.ShareStateWrites", "waiter.round() <= confirmed", "true");
-        new ShareSimulation.SlowStore().assertFinds("a running write covers a later one", change, 12, 7);
+        new ShareSimulation.SlowStore().assertFinds("a running write covers a later one", change, 12, 19);
     }
 
     @Test
