@@ -779,6 +779,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>api-of-5bdda9de-is-kept</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${release.records}/5bdda9de/api/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>

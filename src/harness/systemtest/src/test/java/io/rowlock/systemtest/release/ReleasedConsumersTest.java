@@ -1,5 +1,12 @@
 package io.rowlock.systemtest.release;
 
+import io.rowlock.systemtest.process.PostgresAccess;
+import io.rowlock.testkit.tier.SafetyTier;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.rowlock.testkit.project.Release;
+import java.nio.file.Files;
+import java.util.List;
 import io.rowlock.systemtest.OutboxDatabase;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
@@ -7,11 +14,33 @@ import io.rowlock.systemtest.process.TestServers;
 import io.rowlock.testkit.tier.LongTier;
 import org.junit.jupiter.api.Test;
 
-/** Tests that today's build continues with a {@link SampleConsumers}. No release has a record of it yet. */
-@LongTier
+/** Tests that today's build continues with each release's {@link SampleConsumers}. */
+@SafetyTier
 class ReleasedConsumersTest {
 
+    static List<Release> releases() {
+        return Release.FIFTH.andLater();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releases")
+    void aNodeContinuesWhereTheKilledReleaseStopped(Release release) throws Exception {
+        try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("consumers-database"));
+                RowlockProcess node =
+                        TestServers.node("consumers", postgres.access().nodeSettings())) {
+            RecordedNode.unzip(release.file("consumers-data.zip"), node.dataDirectory());
+            PostgresAccess owner = OutboxDatabase.createEmpty(postgres.access(), SampleConsumers.APPLICATION);
+            String role = SampleConsumers.APPLICATION + "_app";
+            OutboxDatabase.run(postgres.access(), "CREATE ROLE " + role + " LOGIN PASSWORD 'app'");
+            OutboxDatabase.run(owner, Files.readString(release.file("ledger-database.sql")));
+            OutboxDatabase application = new OutboxDatabase(owner, new PostgresAccess(owner.url(), role, "app"));
+            RecordedNode.loadClusterDatabase(postgres.access(), release, "consumers-database.sql");
+            new SampleConsumers(node, postgres.access(), application).assertContinues();
+        }
+    }
+
     @Test
+    @LongTier
     void thisBuildCanBeRecorded() throws Exception {
         try (PostgresServer postgres = PostgresServer.start(TestServers.freshHome("consumers-database"));
                 RowlockProcess node =

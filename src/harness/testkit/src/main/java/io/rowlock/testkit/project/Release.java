@@ -12,7 +12,8 @@ public enum Release {
     FIRST("d81aebf"),
     SECOND("80f7a89e"),
     THIRD("18d862f0"),
-    FOURTH("960139fc");
+    FOURTH("960139fc"),
+    FIFTH("5bdda9de");
 
     private final String commit;
 
