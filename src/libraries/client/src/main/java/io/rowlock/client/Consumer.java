@@ -75,7 +75,7 @@ public final class Consumer {
 
     /**
      * Like {@link #records}, but emits lists of the records that are available at each request. A list has 1 to
-     * {@code recordsMax} records, and may mix partitions.
+     * {@code recordsMax} records, ends once they have 8 MiB, and may mix partitions.
      */
     public Multi<List<IncomingRecord>> batches(int recordsMax) {
         if (recordsMax < 1) {
@@ -198,6 +198,11 @@ public final class Consumer {
      */
     public void keepBacklog() {
         consumerLoop.keepBacklog();
+    }
+
+    /** Describes each open transaction that has held back the records of an assigned partition for at least 10 s. */
+    public List<String> awaitedTransactions() {
+        return consumerLoop.awaitedTransactions();
     }
 
     /** Returns an immutable snapshot of the assigned partitions. */

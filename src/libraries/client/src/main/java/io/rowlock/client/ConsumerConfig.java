@@ -29,14 +29,14 @@ public record ConsumerConfig(
         }
     }
 
-    /** Returns the defaults of Kafka's consumer, without a group. */
+    /** Returns the defaults, without a group. The consumer skips no record, and reads only those of committed transactions. */
     public static ConsumerConfig defaults() {
         return new ConsumerConfig(
-                OffsetReset.LATEST,
-                IsolationLevel.READ_UNCOMMITTED,
+                OffsetReset.AUTO,
+                IsolationLevel.READ_COMMITTED,
                 FetchConfig.defaults(),
                 null,
-                false,
+                true,
                 Duration.ofMinutes(1));
     }
 

@@ -1,5 +1,6 @@
 package io.rowlock.client;
 
+import io.rowlock.client.internal.consumer.CommitMarks;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,11 @@ public record GroupConfig(
                 Duration.ofSeconds(45),
                 Duration.ofSeconds(3),
                 Duration.ofMinutes(5));
+    }
+
+    /** Whether the id contains a UUID. Such a group is taken to last only as long as its process. See {@link OffsetReset#AUTO}. */
+    public boolean isTemporary() {
+        return CommitMarks.isTemporary(id);
     }
 
     public GroupConfig withInstanceId(@Nullable String instance) {

@@ -118,6 +118,19 @@ public final class IncomingRecord {
         return deliveryCount;
     }
 
+    /** Returns the approximate size of the key, the value and the headers. */
+    public long sizeInBytes() {
+        long bytes = length(key) + length(value);
+        for (RecordHeader header : headers) {
+            bytes += header.name().length() + length(header.value());
+        }
+        return bytes;
+    }
+
+    private static long length(byte @Nullable [] bytes) {
+        return bytes == null ? 0 : bytes.length;
+    }
+
     /** Returns a copy with another value and other headers, for example after unwrapping an envelope. */
     public IncomingRecord with(byte @Nullable [] otherValue, List<RecordHeader> otherHeaders) {
         return new IncomingRecord(

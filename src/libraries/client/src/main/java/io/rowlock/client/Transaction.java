@@ -1,6 +1,7 @@
 package io.rowlock.client;
 
 import io.rowlock.client.internal.ClientLoop;
+import io.rowlock.client.internal.consumer.CommitMarks;
 import io.rowlock.client.internal.transaction.OngoingTransaction;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -40,7 +41,7 @@ public final class Transaction {
      * @param group the result of {@link Consumer#groupMetadata} when the records were delivered
      */
     public Uni<Void> sendOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, GroupMetadata group) {
-        Map<TopicPartition, OffsetAndMetadata> copy = Map.copyOf(offsets);
+        Map<TopicPartition, OffsetAndMetadata> copy = Map.copyOf(CommitMarks.add(group.groupId(), offsets));
         return Uni.createFrom().completionStage(() -> loop.call(() -> state.sendOffsets(copy, group)));
     }
 

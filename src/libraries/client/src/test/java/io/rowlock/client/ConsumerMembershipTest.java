@@ -114,7 +114,10 @@ class ConsumerMembershipTest extends SimulatedGroup {
 
     private Consumer consumer(RebalanceListener listener) {
         return new Consumer(
-                ConsumerConfig.defaults().withGroup(GROUP).withAutoOffsetReset(OffsetReset.EARLIEST),
+                ConsumerConfig.defaults()
+                        .withGroup(GROUP)
+                        .withAutoOffsetReset(OffsetReset.EARLIEST)
+                        .withCommitsResets(false),
                 Subscription.topics(List.of(FakeBroker.TOPIC)),
                 listener,
                 GroupProtocol.classic(),
@@ -318,6 +321,7 @@ class ConsumerMembershipTest extends SimulatedGroup {
         Consumer consumer = new Consumer(
                 ConsumerConfig.defaults()
                         .withGroup(GROUP.withInstanceId("instance"))
+                        .withCommitsResets(false)
                         .withAutoOffsetReset(OffsetReset.EARLIEST),
                 Subscription.topics(List.of(FakeBroker.TOPIC)),
                 RebalanceListener.NONE,

@@ -49,7 +49,7 @@ class ConsumerProtocolTest extends SimulatedGroup implements RebalanceListener {
         broker.others.put(ApiKey.CONSUMER_GROUP_HEARTBEAT, this::heartbeat);
         broker.others.put(ApiKey.OFFSET_FETCH, request -> new OffsetFetchResponse());
         Consumer consumer = new Consumer(
-                ConsumerConfig.inGroup("group"),
+                ConsumerConfig.inGroup("group").withCommitsResets(false),
                 Subscription.topics(List.of(FakeBroker.TOPIC)),
                 this,
                 protocol,

@@ -50,8 +50,18 @@ public final class CommittedOffsetFetcher {
                                 .setPartitionIndexes(topic.getValue()))
                         .toList());
         // Waits for offsets that are pending in an open transaction.
-        OffsetFetchRequest request =
-                new OffsetFetchRequest().setGroups(List.of(group)).setRequireStable(true);
+        return send(new OffsetFetchRequest().setGroups(List.of(group)).setRequireStable(true));
+    }
+
+    /** Makes one attempt to fetch the offsets of all topics, without waiting for transactions. */
+    CompletionStage<Map<TopicPartition, OffsetAndMetadata>> fetchAll() {
+        return send(new OffsetFetchRequest()
+                .setGroups(List.of(new OffsetFetchRequestGroup()
+                        .setGroupId(coordinator.key())
+                        .setTopics(null))));
+    }
+
+    private CompletionStage<Map<TopicPartition, OffsetAndMetadata>> send(OffsetFetchRequest request) {
         return coordinator
                 .send(ClientApi.OFFSET_FETCH, request, OffsetFetchResponse.class, config.requestTimeout(), tag)
                 .thenApply(response -> offsets(response, (subject, error, message) -> check(error)));

@@ -24,6 +24,7 @@ import io.rowlock.client.internal.network.ConnectionTag;
 import io.rowlock.ports.Scheduler;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -126,7 +127,7 @@ public final class ConsumerLoop {
                         retries,
                         config.apiTimeout(),
                         config.commitsResets(),
-                        new ResetPolicy(group.id(), config.autoOffsetReset(), lookup, loop.clock()));
+                        new ResetPolicy(group.id(), config.autoOffsetReset(), lookup, committed, loop.clock()));
         this.positions =
                 new PositionResolver(assignment, lookup, offsets, responses, client, loop, this::wake, this::fail);
     }
@@ -200,6 +201,14 @@ public final class ConsumerLoop {
 
     private void runOnce() {
         runScheduled = false;
+        try {
+            deliverAndFetch();
+        } catch (RuntimeException | Error e) {
+            responses.failUnexpectedly(e);
+        }
+    }
+
+    private void deliverAndFetch() {
         RecordSubscription<?> to = delivery;
         if (to == null || closing) {
             return;
@@ -266,6 +275,11 @@ public final class ConsumerLoop {
         ResetPolicy resets = offsets.resets();
         long now = loop.clock().wallMillis();
         run(() -> resets.keepBacklog(now));
+    }
+
+    /** Thread-safe. */
+    public List<String> awaitedTransactions() {
+        return fetcher.awaitedTransactions();
     }
 
     public void setRack(String rack) {

@@ -176,7 +176,7 @@ final class FetchResponseHandler {
             onFatalError.accept(ApiAccess.get().noOffset(Set.of(partition.id()), why));
         } else {
             LOG.log(System.Logger.Level.DEBUG, "Reading {0} from the {1} offset: {2}", partition, reset, why);
-            partition.reset(reset == OffsetReset.EARLIEST ? StartOffset.earliest() : StartOffset.latest());
+            partition.reset(reset == OffsetReset.LATEST ? StartOffset.latest() : StartOffset.earliest());
             wake.run();
         }
     }
@@ -232,6 +232,11 @@ final class FetchResponseHandler {
                 : backoff.pause(partition.failures() + 1, loop.random());
         partition.backOff(pause, loop.now());
         loop.schedule(pause, wake);
+    }
+
+    /** Fails the consumer after a bug, or an error such as a lack of memory. It would otherwise deliver nothing more, and seem healthy. */
+    void failUnexpectedly(Throwable cause) {
+        fail(ApiAccess.get().failure("the consumer has failed unexpectedly: " + cause, cause));
     }
 
     /** Fails the consumer. */

@@ -69,6 +69,7 @@ final class Fetcher {
     private final ConsumerAssignment assignment;
     private final FetchResponseHandler responses;
     private final ReadReplicas replicas;
+    private final AwaitedTransactions transactions;
     private final Runnable wake;
     private final Backoff backoff;
     private final ConnectionTag tag = new ConnectionTag();
@@ -91,8 +92,14 @@ final class Fetcher {
         this.assignment = assignment;
         this.responses = responses;
         this.replicas = new ReadReplicas(cluster, loop, client.metadataAgeMax());
+        this.transactions = new AwaitedTransactions(client, cluster, loop, assignment);
         this.wake = wake;
         this.backoff = new Backoff(client.retryBackoff(), client.retryBackoffMax());
+    }
+
+    /** Thread-safe. */
+    List<String> awaitedTransactions() {
+        return transactions.descriptions();
     }
 
     void setRack(String rack) {
@@ -180,12 +187,16 @@ final class Fetcher {
             backOff(state, ++state.failures);
             if (failure instanceof ClientException rejection) {
                 responses.fail(rejection);
+            } else if (failure instanceof Error || (failure != null && failure.getCause() instanceof Error)) {
+                responses.failUnexpectedly(failure);
             }
         } else {
             boolean failed = response.errorCode() != ErrorCode.NONE.code();
             state.session.handleResponse(response);
             try {
                 response.responses().forEach(topic -> handleResponse(state.session, followed, topic, response));
+            } catch (RuntimeException | Error e) {
+                responses.failUnexpectedly(e);
             } finally {
                 ReceivedRecords.release(response);
             }
@@ -213,6 +224,9 @@ final class Fetcher {
                     && requested.from().equals(partition.fetchPosition())
                     && !replicas.handle(partition, requested.topicId(), data, followed.contains(id))) {
                 responses.handlePartition(partition, requested.topicId(), data, response.nodeEndpoints());
+                if (isolation == IsolationLevel.READ_COMMITTED && data.errorCode() == ErrorCode.NONE.code()) {
+                    transactions.update(id, data);
+                }
             }
         }
     }
@@ -232,6 +246,7 @@ final class Fetcher {
     }
 
     void close() {
+        transactions.close();
         cluster.close(tag);
     }
 }

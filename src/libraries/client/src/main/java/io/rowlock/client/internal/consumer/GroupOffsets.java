@@ -58,6 +58,6 @@ record GroupOffsets(
     /** Like {@link CommittedOffsetFetcher#fetch}, with retries. */
     CompletionStage<Map<TopicPartition, OffsetAndMetadata>> committed(Set<TopicPartition> partitions) {
         return retries.retryWithin(timeout, "reading committed offsets", () -> committed.fetch(partitions))
-                .thenApply(ResetPolicy::withoutMarks);
+                .thenApply(CommitMarks::remove);
     }
 }

@@ -93,7 +93,7 @@ final class PositionResolver {
         Map<TopicPartition, Long> timestamps = new HashMap<>();
         if (reset != OffsetReset.NONE) {
             partitions.forEach(id ->
-                    timestamps.put(id, reset == OffsetReset.EARLIEST ? OffsetLookup.EARLIEST : OffsetLookup.LATEST));
+                    timestamps.put(id, reset == OffsetReset.LATEST ? OffsetLookup.LATEST : OffsetLookup.EARLIEST));
         }
         return lookup.findAll(timestamps);
     }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordQueue {
 
+    private static final long LIST_BYTES = 8 << 20;
+
     private final ClientLoop loop;
     private final Runnable wake;
     private final BiConsumer<AssignedPartition, ClientException> onUnreadable;
@@ -70,12 +72,14 @@ public final class RecordQueue {
         }
     }
 
-    /** Returns 1 to {@code max} records, or null if none is available. */
+    /** Returns 1 to {@code max} records, or null if none is available. The list ends early when it has {@link #LIST_BYTES}. */
     public @Nullable List<IncomingRecord> poll(int max) {
         List<IncomingRecord> records = new ArrayList<>();
+        long bytes = 0;
         for (IncomingRecord next = poll(); next != null; next = poll()) {
             records.add(next);
-            if (records.size() == max) {
+            bytes += next.sizeInBytes();
+            if (records.size() == max || bytes >= LIST_BYTES) {
                 break;
             }
         }

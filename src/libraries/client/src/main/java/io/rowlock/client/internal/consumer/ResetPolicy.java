@@ -6,40 +6,39 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.metadata.OffsetLookup;
 import io.rowlock.ports.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Selects where a group continues without a valid offset, and logs what that leaves out. Confined to the client's event loop. */
 final class ResetPolicy {
 
     private static final System.Logger LOG = System.getLogger(ResetPolicy.class.getName());
-    private static final String MARK = "rowlock-keep";
-    private static final Pattern TEMPORARY_GROUP =
-            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     private static final long CLOCK_SKEW_MILLIS = 60_000;
 
     private final String group;
     private final OffsetReset reset;
     private final OffsetLookup lookup;
+    private final CommittedOffsetFetcher committed;
     private final Clock clock;
     private boolean keepsBacklog;
-    private boolean marksCommits;
     private long startedAtMillis;
 
-    ResetPolicy(String group, OffsetReset reset, OffsetLookup lookup, Clock clock) {
+    ResetPolicy(String group, OffsetReset reset, OffsetLookup lookup, CommittedOffsetFetcher committed, Clock clock) {
         this.group = group;
         this.reset = reset;
         this.lookup = lookup;
+        this.committed = committed;
         this.clock = clock;
+        keepsBacklog = reset == OffsetReset.AUTO;
+        startedAtMillis = clock.wallMillis();
     }
 
     /** See {@link io.rowlock.client.Consumer#keepBacklog}. */
     void keepBacklog(long sinceMillis) {
-        keepsBacklog = reset == OffsetReset.LATEST;
-        marksCommits = keepsBacklog && !TEMPORARY_GROUP.matcher(group).find();
+        keepsBacklog |= reset == OffsetReset.LATEST;
         startedAtMillis = sinceMillis;
     }
 
@@ -53,6 +52,41 @@ final class ResetPolicy {
      * @param isStored whether the result is committed. Otherwise each rebalance would repeat all records since the consumer's start
      */
     CompletionStage<Map<TopicPartition, Long>> firstOffsets(Set<TopicPartition> partitions, boolean isStored) {
+        if (!startsAtFirstRecord()) {
+            return recentOffsets(partitions, isStored);
+        }
+        return committed.fetchAll().thenCompose(offsets -> {
+            Map<Boolean, Set<TopicPartition>> bySkip = partitions.stream()
+                    .collect(Collectors.partitioningBy(
+                            id -> hasSkippedHistory(id.topic(), offsets), Collectors.toSet()));
+            return recentOffsets(bySkip.getOrDefault(true, Set.of()), isStored)
+                    .thenCombine(
+                            find(bySkip.getOrDefault(false, Set.of()), OffsetLookup.EARLIEST), (recent, earliest) -> {
+                                Map<TopicPartition, Long> first = new HashMap<>(recent);
+                                first.putAll(earliest);
+                                return first;
+                            });
+        });
+    }
+
+    private boolean startsAtFirstRecord() {
+        return reset == OffsetReset.EARLIEST || (reset == OffsetReset.AUTO && !CommitMarks.isTemporary(group));
+    }
+
+    /**
+     * Kafka's clients start at the end, and may never commit in a quiet partition. Not any offset shows that, however. Two members of a
+     * new group start together, and one commits its start before the other looks. The second must not take the group for an old one, so
+     * only offsets without a {@linkplain CommitMarks mark} count.
+     */
+    private static boolean hasSkippedHistory(String topic, Map<TopicPartition, OffsetAndMetadata> offsets) {
+        List<String> metadata = offsets.entrySet().stream()
+                .filter(each -> each.getKey().topic().equals(topic))
+                .map(each -> each.getValue().metadata())
+                .toList();
+        return !metadata.isEmpty() && metadata.stream().allMatch(String::isEmpty);
+    }
+
+    private CompletionStage<Map<TopicPartition, Long>> recentOffsets(Set<TopicPartition> partitions, boolean isStored) {
         return (isStored ? sinceStart(partitions) : find(partitions, OffsetLookup.LATEST))
                 .thenCombine(find(partitions, OffsetLookup.EARLIEST), (first, logStarts) -> {
                     first.forEach(
@@ -96,7 +130,7 @@ final class ResetPolicy {
     /** Warns of an offset that is out of range. Returns true to continue at the log start offset, and false for the end. */
     boolean continuesAtLogStart(TopicPartition id, long rejected, long logStart) {
         boolean isDeleted = rejected < logStart;
-        boolean atStart = reset == OffsetReset.EARLIEST || (keepsBacklog && isDeleted);
+        boolean atStart = startsAtFirstRecord() || (keepsBacklog && isDeleted);
         String event = isDeleted
                 ? " has lost the offsets " + rejected + " to " + (logStart - 1) + " of " + id
                         + ", which were deleted before it read them"
@@ -104,23 +138,11 @@ final class ResetPolicy {
         LOG.log(
                 System.Logger.Level.WARNING,
                 "Group " + group + event + ". It continues at "
-                        + (atStart ? "offset " + logStart : "the end, because auto.offset.reset is latest"));
+                        + (atStart ? "offset " + logStart : "the end, because it reads only new records"));
         return atStart;
     }
 
     Map<TopicPartition, OffsetAndMetadata> withMarks(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return marksCommits ? replaceMetadata(offsets, "", MARK) : offsets;
-    }
-
-    static Map<TopicPartition, OffsetAndMetadata> withoutMarks(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return replaceMetadata(offsets, MARK, "");
-    }
-
-    private static Map<TopicPartition, OffsetAndMetadata> replaceMetadata(
-            Map<TopicPartition, OffsetAndMetadata> offsets, String from, String to) {
-        Map<TopicPartition, OffsetAndMetadata> replaced = new HashMap<>(offsets);
-        replaced.replaceAll((id, each) ->
-                each.metadata().equals(from) ? new OffsetAndMetadata(each.offset(), each.leaderEpoch(), to) : each);
-        return replaced;
+        return keepsBacklog || startsAtFirstRecord() ? CommitMarks.add(group, offsets) : offsets;
     }
 }
