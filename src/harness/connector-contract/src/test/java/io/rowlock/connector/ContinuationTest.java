@@ -1,6 +1,7 @@
 package io.rowlock.connector;
 
 import static io.rowlock.connector.IncomingConfig.GROUP;
+import static io.rowlock.connector.IncomingConfig.atDefaults;
 import static io.rowlock.connector.IncomingConfig.ofRowlock;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +15,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -31,11 +33,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @WithRowlock(topics = "topic")
 class ContinuationTest {
 
-    private static Map<String, String> withoutReset(EmbeddedBroker broker, String... attributes) {
-        Map<String, String> config = ofRowlock(broker, attributes);
-        config.remove("mp.messaging.incoming.in.auto.offset.reset");
-        return config;
-    }
+    /** A temporary group, which leaves out the records from before its start. */
+    private static final String TEMPORARY = "cache-" + UUID.randomUUID();
 
     @ParameterizedTest
     @CsvSource({", kept", "latest, new"})
@@ -54,7 +53,7 @@ class ContinuationTest {
         }
 
         try (Application application = Application.start(
-                reset == null ? withoutReset(broker) : ofRowlock(broker, "auto.offset.reset", reset), Reader.class)) {
+                reset == null ? atDefaults(broker) : ofRowlock(broker, "auto.offset.reset", reset), Reader.class)) {
             Wait.until(
                     "the channel has continued",
                     () -> !topics.committed(GROUP, "topic").containsValue(0L));
@@ -68,11 +67,20 @@ class ContinuationTest {
         Topics topics = new Topics(broker);
         topics.write("topic", "history");
         try (Application application = Application.start(
-                withoutReset(broker, "topic", "topic.*", "pattern", "true", "metadata.max.age.ms", "1000"),
+                atDefaults(
+                        broker,
+                        "topic",
+                        "topic.*",
+                        "pattern",
+                        "true",
+                        "metadata.max.age.ms",
+                        "1000",
+                        "group.id",
+                        TEMPORARY),
                 Reader.class)) {
             Wait.until(
                     "the start is stored",
-                    () -> topics.committed(GROUP, "topic").containsValue(1L));
+                    () -> topics.committed(TEMPORARY, "topic").containsValue(1L));
             topics.write("topic-later", "first", "second");
 
             assertThat(application.bean(Reader.class).acknowledge(2)).containsExactly("first", "second");
@@ -88,10 +96,10 @@ class ContinuationTest {
                     .get();
         }
         topics.write("topic", "history");
-        try (Application application = Application.start(withoutReset(broker), Reader.class)) {
+        try (Application application = Application.start(atDefaults(broker, "group.id", TEMPORARY), Reader.class)) {
             Wait.until(
                     "the start is stored",
-                    () -> !topics.committed(GROUP, "topic").isEmpty());
+                    () -> !topics.committed(TEMPORARY, "topic").isEmpty());
             topics.write("topic", "new");
 
             assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("new");

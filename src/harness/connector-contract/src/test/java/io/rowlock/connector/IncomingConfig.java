@@ -32,6 +32,13 @@ final class IncomingConfig {
         return config;
     }
 
+    /** Like {@link #ofRowlock}, without the settings that SmallRye's connector needs for the same results. */
+    static Map<String, String> atDefaults(EmbeddedBroker broker, String... attributes) {
+        Map<String, String> config = ofRowlock(broker, attributes);
+        config.remove("mp.messaging.incoming.in.auto.offset.reset");
+        return config;
+    }
+
     /** For the connector of this project, with little patience for messages that a test leaves unacknowledged. */
     static Map<String, String> ofRowlock(EmbeddedBroker broker, String... attributes) {
         Map<String, String> config = of(new RowlockDialect(), broker, attributes);

@@ -4,18 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
-import io.rowlock.testkit.wait.Wait;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.inject.Inject;
-import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
@@ -24,7 +17,7 @@ import org.jboss.weld.environment.se.WeldContainer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A Weld SE application in its own JVM, without Kafka's client, SmallRye's connector and Jackson's databind. */
+/** A Weld SE application in its own JVM. */
 @WithRowlock(topics = "requests")
 class WeldSeExitTest {
 
@@ -67,43 +60,18 @@ class WeldSeExitTest {
 
     @Test
     void theJvmExitsAfterTheContainerCloses(EmbeddedBroker broker, @TempDir Path directory) throws Exception {
-        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !new File(entry)
-                        .getName()
-                        .matches("(kafka-clients|smallrye-reactive-messaging-kafka|jackson-databind).*"))
-                .collect(Collectors.joining(File.pathSeparator));
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                classPath,
-                "-Dkafka.bootstrap.servers=" + broker.bootstrapServers(),
-                "-Dkafka.group.id=shop",
-                "-Dkafka.auto.offset.reset=earliest"));
-        Stream.of(
-                        "outgoing.out.connector=rowlock",
-                        "outgoing.out.topic=requests",
-                        "outgoing.out.reply.timeout=120000",
-                        "outgoing.answers.connector=rowlock",
-                        "incoming.in.connector=rowlock",
-                        "incoming.in.topic=requests",
-                        "incoming.in.failure-strategy=delayed-retry-topic",
-                        "incoming.in.delayed-retry-topic.topics=again_500")
-                .forEach(property -> command.add("-Dmp.messaging." + property));
-        command.add(Main.class.getName());
-        Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            boolean hasExited = process.waitFor(Wait.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            assertThat(Files.readString(output)).contains("re tea", "Mutiny's threads: []");
-            assertThat(hasExited).isTrue();
-            assertThat(process.exitValue()).isZero();
-        } finally {
-            process.destroyForcibly();
-        }
+        String output = ApplicationProcess.run(
+                Main.class,
+                directory,
+                List.of("-Dkafka.bootstrap.servers=" + broker.bootstrapServers(), "-Dkafka.group.id=shop"),
+                "outgoing.out.connector=rowlock",
+                "outgoing.out.topic=requests",
+                "outgoing.out.reply.timeout=120000",
+                "outgoing.answers.connector=rowlock",
+                "incoming.in.connector=rowlock",
+                "incoming.in.topic=requests",
+                "incoming.in.failure-strategy=delayed-retry-topic",
+                "incoming.in.delayed-retry-topic.topics=again_500");
+        assertThat(output).contains("re tea", "Mutiny's threads: []");
     }
 }

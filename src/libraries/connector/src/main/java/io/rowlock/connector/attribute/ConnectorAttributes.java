@@ -189,7 +189,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         name = "propagate-record-key",
         type = "boolean",
         direction = OUTGOING,
-        defaultValue = "false",
+        defaultValue = "true",
         description = "Whether a record without a key gets the key of the incoming record that it derives from")
 @ConnectorAttribute(
         name = "propagate-headers",
@@ -333,8 +333,9 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         name = "group.id",
         type = "string",
         direction = INCOMING,
-        description = "The consumer group. Defaults to `quarkus.application.name`, or else to a random id. "
-                + "`delayed-retry-topic` cannot use a random id")
+        description =
+                "The consumer group. Defaults to `quarkus.application.name`. Outside Quarkus it is required, unless "
+                        + "`commit-strategy` is `ignore`")
 @ConnectorAttribute(
         name = "group.instance.id",
         type = "string",
@@ -344,9 +345,11 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         name = "auto.offset.reset",
         type = "string",
         direction = INCOMING,
-        defaultValue = "latest",
+        defaultValue = "earliest",
         description =
-                "Where a new group starts: `earliest`, `latest`, or `none` to fail. If you set `latest` without exactly-once, the channel also skips to the end after retention has overtaken it")
+                "Where a new group starts: `earliest`, `latest`, or `none` to fail. Unless you set it, a temporary "
+                        + "group and a channel that commits no offsets start at `latest`. If you set `latest` without exactly-once, "
+                        + "the channel also skips to the end after retention has overtaken it")
 @ConnectorAttribute(
         name = "client.rack",
         type = "string",
@@ -357,8 +360,9 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         name = "isolation.level",
         type = "string",
         direction = INCOMING,
-        defaultValue = "read_uncommitted",
-        description = "`read_uncommitted`, or `read_committed` to skip the records of aborted transactions")
+        defaultValue = "read_committed",
+        description =
+                "`read_committed`, or `read_uncommitted` to also read the records of open and aborted transactions")
 @ConnectorAttribute(
         name = "max.poll.records",
         type = "int",
@@ -555,7 +559,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "boolean",
         direction = INCOMING,
         defaultValue = "false",
-        description = "Whether each message holds a list of all available records, at most `max.poll.records`")
+        description =
+                "Whether each message holds a list of all available records, at most `max.poll.records` and about 8 MiB. A failed list is split until the failure belongs to one record")
 @ConnectorAttribute(
         name = "consumer-rebalance-listener.name",
         type = "string",

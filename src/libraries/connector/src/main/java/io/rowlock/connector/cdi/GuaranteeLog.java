@@ -3,10 +3,9 @@ package io.rowlock.connector.cdi;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.commit.CommitStrategy;
+import io.rowlock.connector.config.Receivers;
 import io.rowlock.connector.incoming.IncomingChannel;
-import java.lang.reflect.Method;
 import java.util.List;
-import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
 
 /** Logs what each channel guarantees after a crash. */
 final class GuaranteeLog {
@@ -14,21 +13,18 @@ final class GuaranteeLog {
 
     private GuaranteeLog() {}
 
-    static void incoming(ConnectorAttributesIncomingConfiguration config, boolean feedsOutbox, List<Method> methods) {
-        List<String> early = methods.stream()
-                .filter(GuaranteeLog::acknowledgesEarly)
-                .map(Method::getName)
-                .toList();
+    static void incoming(ConnectorAttributesIncomingConfiguration config, Receivers receivers) {
+        List<String> early = receivers.atMostOnceMethods();
         if (!early.isEmpty()) {
             LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0} can lose records in a crash, because they are acknowledged before {1} processes them. To prevent that, take and return messages",
+                    System.Logger.Level.INFO,
+                    "Channel {0} is at-most-once, because of the @Acknowledgment of {1}",
                     config.getChannel(),
                     String.join(" and ", early));
-        } else if (feedsOutbox && !config.getExactlyOnce()) {
+        } else if (receivers.acknowledgeEarly() && CommitStrategy.of(config) == CommitStrategy.THROTTLED) {
             LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0} writes to an outbox, but a crash repeats its records and their results. Set exactly-once=true to prevent that",
+                    System.Logger.Level.INFO,
+                    "Channel {0} is at-least-once for a stream that holds a record for less than a minute. Its commits trail by that time",
                     config.getChannel());
         } else {
             LOG.log(System.Logger.Level.INFO, "Channel {0} {1}", config.getChannel(), guarantee(config));
@@ -40,15 +36,6 @@ final class GuaranteeLog {
                 System.Logger.Level.INFO,
                 "Channel {0} is exactly-once: each database transaction takes a record from its inbox",
                 config.getChannel());
-    }
-
-    /** The standard's default for a method that turns payloads into a stream. */
-    static boolean acknowledgesEarly(Method method) {
-        Acknowledgment ack = method.getAnnotation(Acknowledgment.class);
-        return ack != null
-                ? ack.value() == Acknowledgment.Strategy.PRE_PROCESSING
-                : method.getReturnType().getName().matches(".*[.$](Multi|(Publisher|Processor)(Builder)?)")
-                        && !method.toGenericString().matches(".*\\.(Message|\\w*KafkaRecord)<.*");
     }
 
     private static String guarantee(ConnectorAttributesIncomingConfiguration config) {

@@ -12,10 +12,13 @@ import io.rowlock.connector.config.AttributeSources;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.GroupAttributeCheck;
 import io.rowlock.connector.config.GroupAttributes;
+import io.rowlock.connector.config.Receivers;
 import io.rowlock.connector.config.ResolvedConfig;
+import io.rowlock.connector.config.SharedGroupCheck;
 import io.rowlock.connector.converter.EarlyConversion;
 import io.rowlock.connector.inbox.InboxChannel;
 import io.rowlock.connector.incoming.Broadcast;
+import io.rowlock.connector.incoming.EarlyAcks;
 import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.IncomingChannel;
 import io.rowlock.connector.observability.ChannelHealth;
@@ -79,6 +82,8 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     private final Map<Direction, List<ResolvedConfig>> configs =
             Map.of(Direction.INCOMING, new CopyOnWriteArrayList<>(), Direction.OUTGOING, new CopyOnWriteArrayList<>());
     private final SqlMethods sqlMethods = new SqlMethods();
+    private final EarlyAcks earlyAcks = new EarlyAcks();
+    private final SharedGroupCheck sharedGroups = new SharedGroupCheck();
     private final AtomicBoolean hasClosedIncoming = new AtomicBoolean();
 
     @Inject
@@ -123,6 +128,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                     vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata, exactlyOnce);
             GuaranteeLog.inbox(settings);
         } else {
+            Receivers receivers = new Receivers(settings.getChannel(), new ChannelSignatures(beanManager));
             channel = group.isQueue()
                     ? new QueueChannel(
                             vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata)
@@ -133,11 +139,10 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                             telemetry(),
                             beans,
                             addsSmallRyeMetadata,
-                            exactlyOnce);
-            GuaranteeLog.incoming(
-                    settings,
-                    sql.feedsOutbox(settings.getChannel()),
-                    new ChannelSignatures(beanManager).downstreamMethods(settings.getChannel()));
+                            exactlyOnce,
+                            receivers,
+                            earlyAcks);
+            GuaranteeLog.incoming(settings, receivers);
         }
         incoming.add(channel);
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
@@ -188,6 +193,11 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                                         + ": io.rowlock.connector.KafkaTransactions needs an outgoing channel with connector=rowlock and a transactional.id"));
     }
 
+    /** For the runtime that connects the methods. */
+    public EarlyAcks earlyAcks() {
+        return earlyAcks;
+    }
+
     /** For the interceptor and the emitters of the Quarkus extension. */
     public SqlMethods sqlMethods() {
         return sqlMethods;
@@ -214,6 +224,9 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
             GroupAttributeCheck.check(channel, effective, beans.defaultGroupProtocol());
         }
         ResolvedConfig resolved = ResolvedConfig.of(config, effective);
+        if (direction == Direction.INCOMING) {
+            sharedGroups.add(resolved, effective);
+        }
         Objects.requireNonNull(configs.get(direction)).add(resolved);
         return resolved;
     }

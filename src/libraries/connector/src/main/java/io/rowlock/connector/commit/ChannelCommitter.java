@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,7 @@ public final class ChannelCommitter implements RebalanceListener {
     /** Copy-on-write, because other threads read it. */
     private volatile Map<TopicPartition, PartitionAckTracker> partitions = Map.of();
 
+    private volatile @Nullable LongSupplier horizon;
     private @Nullable Consumer consumer;
     private CompletionStage<@Nullable Void> lastCommit = CompletableFuture.completedStage(null);
     private boolean isPeriodicCommitRunning;
@@ -86,6 +88,15 @@ public final class ChannelCommitter implements RebalanceListener {
     /** Makes later revocations proceed without waiting for records in process. Any thread. */
     public void disableRevokeWait() {
         revokeTimeout = Duration.ZERO;
+    }
+
+    /**
+     * Makes a throttled channel commit only the acks from before a time. Any thread.
+     *
+     * @param horizonNanos returns that time on the monotonic clock. Null commits all acks again
+     */
+    public void trail(@Nullable LongSupplier horizonNanos) {
+        horizon = horizonNanos;
     }
 
     /** Starts tracking a record for the application. Any thread, one record at a time. */
@@ -214,8 +225,12 @@ public final class ChannelCommitter implements RebalanceListener {
 
     /** Returns null if there is nothing new to commit. */
     private @Nullable OffsetAndMetadata offsetToCommit(PartitionAckTracker partition) {
+        LongSupplier limit = horizon;
         return switch (strategy) {
-            case THROTTLED, DELIVERED -> partition.nextThrottledCommit();
+            case THROTTLED, DELIVERED ->
+                limit == null
+                        ? partition.nextThrottledCommit()
+                        : partition.nextTrailingCommit(clock.monotonicNanos(), limit.getAsLong());
             case LATEST -> partition.nextLatestCommit();
             case IGNORE, CUSTOM -> null;
         };

@@ -1,8 +1,11 @@
 package io.rowlock.connector.commit;
 
+import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.TopicPartition;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionAckTracker {
 
     private static final int SWEEP_EVERY = 1_000;
+
+    private record DelayedCommit(OffsetAndMetadata commit, long sinceNanos) {}
 
     private final TopicPartition id;
     private final int maxUnacked;
@@ -43,6 +48,12 @@ public final class PartitionAckTracker {
 
     private volatile boolean isRevoked;
     private volatile AckedOffsetRanges previouslyAcked = AckedOffsetRanges.NONE;
+    /** Covers all delivered records. Written by the delivering thread. */
+    private volatile RecordOrigin origin = RecordOrigin.NONE;
+
+    /** The commits that a trailing channel has not made yet, oldest first. */
+    private final Deque<DelayedCommit> delayed = new ArrayDeque<>();
+
     /** The offset of the previous record. Used by the delivering thread. */
     private long previous = -1;
 
@@ -76,13 +87,20 @@ public final class PartitionAckTracker {
     }
 
     /** Whether the previous owner acknowledged this offset. Call it before {@link #deliver}, one record at a time. */
-    public boolean wasAckedByPreviousOwner(long offset) {
+    public boolean wasAckedByPreviousOwner(IncomingRecord record) {
+        return wasAckedByPreviousOwner(record.offset(), RecordOrigin.of(record));
+    }
+
+    boolean wasAckedByPreviousOwner(long offset, RecordOrigin record) {
+        if (!origin.covers(record)) {
+            origin = origin.with(record);
+        }
         if (offset <= previous || offset < previouslyAcked.from()) {
             // The log was truncated or re-created, or the application sought back. The old acks no longer apply.
             previouslyAcked = AckedOffsetRanges.NONE;
         }
         previous = offset;
-        return previouslyAcked.contains(offset);
+        return previouslyAcked.contains(offset, record);
     }
 
     /** Whether the partition was revoked, so that queued records must be dropped. Any thread. */
@@ -145,6 +163,7 @@ public final class PartitionAckTracker {
         unacked.clear();
         highestDone = offset - 1;
         committed = null;
+        delayed.clear();
     }
 
     /**
@@ -162,7 +181,26 @@ public final class PartitionAckTracker {
                 highestDone < first
                         ? ""
                         : AckedOffsetRanges.encode(
-                                unacked.stream().map(DeliveredRecord::offset).toList(), end));
+                                unacked.stream().map(DeliveredRecord::offset).toList(), end, origin));
+    }
+
+    /** Like {@link #nextThrottledCommit}, but returns what was due at {@code horizonNanos}. It knows only the times of its own calls. */
+    @Nullable
+    OffsetAndMetadata nextTrailingCommit(long nowNanos, long horizonNanos) {
+        OffsetAndMetadata current = nextThrottledCommit();
+        if (current != null && (delayed.isEmpty() || !delayed.getLast().commit().equals(current))) {
+            delayed.add(new DelayedCommit(current, nowNanos));
+        }
+        DelayedCommit due = null;
+        while (!delayed.isEmpty() && horizonNanos - delayed.element().sinceNanos() >= 0) {
+            due = delayed.remove();
+        }
+        if (due == null) {
+            return null;
+        }
+        // It stays, because the commit may fail.
+        delayed.addFirst(due);
+        return commitIfChanged(due.commit().offset(), due.commit().metadata());
     }
 
     /** Returns the offset after the highest acknowledged record, regardless of gaps. Null if unchanged. */

@@ -43,7 +43,7 @@ public final class TopicSelection {
                 .orElseGet(() -> List.of(config.getTopic().orElseGet(() -> baseChannelName(config.getChannel()))));
     }
 
-    private static List<String> list(String commaSeparated) {
+    static List<String> list(String commaSeparated) {
         return Arrays.stream(commaSeparated.split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

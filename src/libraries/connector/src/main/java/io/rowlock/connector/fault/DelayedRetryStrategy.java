@@ -93,7 +93,7 @@ public final class DelayedRetryStrategy implements FailureStrategy {
         if (count >= attemptsMax || now + delay(topic).toMillis() - first > timeoutMillis) {
             return deadLetters.handle(record, reason, metadata);
         }
-        List<RecordHeader> headers = FailedRecordWriter.failureHeaders(record, PREFIX, reason);
+        List<RecordHeader> headers = records.failureHeaders(record, PREFIX, reason);
         if (count > 0) {
             // The headers keep the record's original topic, partition and offset. SmallRye's connector repeats them,
             // with the original ones last.
@@ -112,6 +112,12 @@ public final class DelayedRetryStrategy implements FailureStrategy {
             FailedRecordWriter.replaceHeader(headers, COUNT, Long.toString(count));
         }
         return records.write(record, topic, headers, metadata);
+    }
+
+    /** Whether a record of a retry topic has failed in another group. Services with the same name of a channel share their retry topics. */
+    public static boolean isOfAnotherGroup(IncomingRecord record, String group) {
+        String failedIn = HeaderText.first(record, PREFIX + "group");
+        return failedIn != null && !failedIn.equals(group);
     }
 
     /** Writes later retries so that instances with SmallRye's connector count them correctly. */

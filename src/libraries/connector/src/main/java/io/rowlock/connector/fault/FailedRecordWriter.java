@@ -40,8 +40,14 @@ final class FailedRecordWriter {
     private final BiFunction<IncomingRecord, OutgoingRecord, Uni<Void>> sink;
     private final AuxiliaryTopics topics;
 
-    /** @param exactlyOnce if it is not null, the records go through the outbox */
-    FailedRecordWriter(RowlockClient client, @Nullable ExactlyOnce exactlyOnce) {
+    private final @Nullable String group;
+
+    /**
+     * @param group null for a channel without a group
+     * @param exactlyOnce if it is not null, the records go through the outbox
+     */
+    FailedRecordWriter(RowlockClient client, @Nullable String group, @Nullable ExactlyOnce exactlyOnce) {
+        this.group = group;
         if (exactlyOnce == null) {
             // Leave the size limit to the target topic, because the source topic already accepted the record.
             Producer own = client.producer(
@@ -64,7 +70,7 @@ final class FailedRecordWriter {
      *
      * @param prefix the prefix of the added header names. Existing headers with these names are replaced
      */
-    static List<RecordHeader> failureHeaders(IncomingRecord record, String prefix, Throwable reason) {
+    List<RecordHeader> failureHeaders(IncomingRecord record, String prefix, Throwable reason) {
         List<RecordHeader> headers = new ArrayList<>(record.headers());
         Throwable cause = reason.getCause();
         replaceHeader(
@@ -75,6 +81,7 @@ final class FailedRecordWriter {
                 prefix + "cause-class-name",
                 cause == null ? null : cause.getClass().getName());
         replaceHeader(headers, prefix + "cause", cause == null ? null : text(cause));
+        replaceHeader(headers, prefix + "group", group);
         replaceHeader(headers, prefix + "topic", record.topic());
         replaceHeader(headers, prefix + "partition", Integer.toString(record.partition()));
         replaceHeader(headers, prefix + "offset", Long.toString(record.offset()));
@@ -100,10 +107,29 @@ final class FailedRecordWriter {
      * @param metadata the nack's metadata. An {@link OutgoingKafkaRecordMetadata} in it overrides the defaults
      */
     Uni<Void> write(IncomingRecord record, String topic, List<RecordHeader> headers, Metadata metadata) {
+        return write(record, topic, headers, metadata, topics::ensureExists);
+    }
+
+    /** Like {@link #write}, for a record that is given up. */
+    Uni<Void> writeDeadLetter(IncomingRecord record, String topic, Throwable reason, Metadata metadata) {
+        return write(
+                record,
+                topic,
+                failureHeaders(record, "dead-letter-", reason),
+                metadata,
+                topics::ensureExistsForDeadLetters);
+    }
+
+    private Uni<Void> write(
+            IncomingRecord record,
+            String topic,
+            List<RecordHeader> headers,
+            Metadata metadata,
+            BiFunction<String, String, Uni<Integer>> creation) {
         OutgoingKafkaRecordMetadata<?> overrides = ForeignTypes.outgoing(metadata);
         String target = overrides == null || overrides.getTopic() == null ? topic : overrides.getTopic();
         LOG.log(System.Logger.Level.WARNING, "Processing of {0} failed; writing it to topic {1}", record, target);
-        return topics.ensureExists(target, record.topic())
+        return creation.apply(target, record.topic())
                 .chain(partitions -> sink.apply(
                         record,
                         copy(

@@ -5,6 +5,7 @@ import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.FailureHandler;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.ports.SystemClock;
@@ -47,12 +48,13 @@ public interface FailureStrategy extends FailureHandler {
             // The channel's PositionHandler rewinds the partition.
             return logging(config.getChannel(), "retrying", strategy);
         }
+        String group = ChannelGroup.of(config, attributes).orElse(null);
         return switch (strategy) {
             case "fail" -> (record, reason, metadata) -> Uni.createFrom().failure(reason);
             case "ignore" -> logging(config.getChannel(), "skipping", strategy);
-            case "dead-letter-queue" -> deadLetters(config, new FailedRecordWriter(client, exactlyOnce));
+            case "dead-letter-queue" -> deadLetters(config, new FailedRecordWriter(client, group, exactlyOnce));
             case "delayed-retry-topic" -> {
-                FailedRecordWriter records = new FailedRecordWriter(client, exactlyOnce);
+                FailedRecordWriter records = new FailedRecordWriter(client, group, exactlyOnce);
                 yield new DelayedRetryStrategy(config, records, deadLetters(config, records), new SystemClock());
             }
             default ->
@@ -97,8 +99,7 @@ public interface FailureStrategy extends FailureHandler {
         return new FailureStrategy() {
             @Override
             public Uni<Void> handle(IncomingRecord record, Throwable reason, Metadata metadata) {
-                return records.write(
-                        record, topic, FailedRecordWriter.failureHeaders(record, "dead-letter-", reason), metadata);
+                return records.writeDeadLetter(record, topic, reason, metadata);
             }
 
             @Override

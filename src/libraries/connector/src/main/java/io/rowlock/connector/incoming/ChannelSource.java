@@ -20,7 +20,6 @@ import io.rowlock.connector.support.ChannelContext;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.connector.transaction.PartitionLeases;
 import io.rowlock.connector.transaction.PartitionLeases.Lease;
-import io.rowlock.positions.JvmExit;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -28,29 +27,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns the records of one consumer into messages, and passes their acks and nacks to the committer and the failure
- * strategy.
- */
+/** Turns the records of one consumer into messages. */
 final class ChannelSource {
 
-    private static final System.Logger LOG = System.getLogger(ChannelSource.class.getName());
-
-    /** The parts that all sources of a channel share. */
+    /**
+     * The parts that all sources of a channel share.
+     *
+     * @param splitsBatches whether a failed batch is delivered again in halves
+     */
     record Shared(
             RecordDecoder decoder,
             MessageFactory factory,
             ChannelContext context,
             FailureStrategy failures,
+            boolean splitsBatches,
             @Nullable Ordering ordering,
+            HeldBytes held,
             ChannelMetrics metrics,
             ClientMeters meters,
             java.util.function.Consumer<Throwable> failChannel) {}
@@ -62,9 +60,8 @@ final class ChannelSource {
             Map<TopicPartition, Lease> leases,
             Function<IncomingRecord, Decoded> decoder) {}
 
-    /** A record of an assigned partition that is tracked and ready for delivery. */
-    private record AdmittedRecord(
-            IncomingRecord record, DeliveredRecord delivery, Lease lease, Function<IncomingRecord, Decoded> decoder) {}
+    /** An admitted record that is ready for delivery. */
+    private record Ready(AdmittedRecord admitted, Function<IncomingRecord, Decoded> decoder) {}
 
     /**
      * Creates a message only on demand, because its partition may be revoked until then. Yields null for no message.
@@ -77,10 +74,8 @@ final class ChannelSource {
     private final @Nullable PositionHandler positions;
     private final Redelivery redelivery;
     private final Consumer consumer;
-    private volatile boolean isClosing;
-
-    /** Whether a record has failed during a stop. The ack of a later one could commit past it. */
-    private volatile boolean isInterrupted;
+    private final RecordOutcomes outcomes;
+    private final @Nullable BatchSplitter splitter;
 
     ChannelSource(
             Shared shared,
@@ -95,6 +90,9 @@ final class ChannelSource {
         this.leases = leases;
         this.positions = positions;
         this.consumer = consumer;
+        this.outcomes = new RecordOutcomes(shared, committer, positions, redelivery, consumer);
+        this.splitter =
+                shared.splitsBatches() ? new BatchSplitter(outcomes, this::repeatedBatch, positions != null) : null;
     }
 
     /** Emits one message for each record, for one subscriber. Consumption starts on subscription. */
@@ -107,24 +105,34 @@ final class ChannelSource {
     }
 
     private Multi<IncomingKafkaRecord<Object, Object>> orderedMessages(Ordering ordering, int recordsMax) {
-        KeyOrderedDispatcher<AdmittedRecord, IncomingKafkaRecord<Object, Object>> dispatcher =
-                new KeyOrderedDispatcher<>(
-                        admitted -> ordering.orderingKey(admitted.record()),
-                        this::message,
-                        ordering.maxConcurrency(),
-                        2 * recordsMax,
-                        shared.context());
+        KeyOrderedDispatcher<Ready, IncomingKafkaRecord<Object, Object>> dispatcher = new KeyOrderedDispatcher<>(
+                ready -> ordering.orderingKey(ready.admitted().record),
+                this::message,
+                ordering.maxConcurrency(),
+                2 * recordsMax,
+                this::dispatch);
         return dispatcher.dispatch(decoded(batches(recordsMax)).map(this::admitAll));
     }
 
+    /** A dispatcher whose task has thrown would wait for ever. */
+    private void dispatch(Runnable task) {
+        shared.context().execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                shared.failChannel().accept(e);
+            }
+        });
+    }
+
     /** Tracks the records in offset order, although they may be dispatched in another order. */
-    private List<AdmittedRecord> admitAll(Batch batch) {
-        List<AdmittedRecord> queued = new ArrayList<>();
+    private List<Ready> admitAll(Batch batch) {
+        List<Ready> queued = new ArrayList<>();
         for (IncomingRecord record : batch.records()) {
             AdmittedRecord admitted = admit(record, batch);
             if (admitted != null) {
-                admitted.delivery().release();
-                queued.add(admitted);
+                admitted.delivery.release();
+                queued.add(new Ready(admitted, batch.decoder()));
             }
         }
         return queued;
@@ -132,40 +140,75 @@ final class ChannelSource {
 
     /** Like {@link #messages}, with all available records in one message. */
     Multi<LazyMessage> batchMessages(int recordsMax) {
-        return decoded(batches(recordsMax)).map(this::batchMessage);
+        Multi<LazyMessage> whole =
+                decoded(batches(recordsMax)).map(batch -> () -> batchMessage(admitAll(batch), splitter));
+        return splitter == null ? whole : splitter.withHalves(whole);
     }
 
-    private LazyMessage batchMessage(Batch batch) {
-        return () -> Multi.createFrom()
-                .iterable(batch.records())
+    /** Deserializes the records again, because the failed method may have changed their payloads, as Hibernate does with an entity. */
+    private LazyMessage repeatedBatch(List<AdmittedRecord> records) {
+        return () -> decoder(records.stream().map(each -> each.record).toList())
+                .chain(decoder -> batchMessage(
+                        records.stream().map(each -> new Ready(each, decoder)).toList(), splitter));
+    }
+
+    private Uni<@Nullable Message<?>> batchMessage(List<Ready> records, @Nullable BatchSplitter splitting) {
+        List<AdmittedRecord> included = new ArrayList<>();
+        return Multi.createFrom()
+                .iterable(records)
                 .onItem()
-                .transformToUniAndConcatenate(record -> message(record, batch))
+                .transformToUniAndConcatenate(ready ->
+                        message(ready, () -> {}).onItem().ifNotNull().invoke(() -> included.add(ready.admitted())))
                 .collect()
                 .asList()
-                .map(all -> all.isEmpty() ? null : shared.factory().batch(all));
+                .map(all -> {
+                    if (all.isEmpty()) {
+                        return null;
+                    }
+                    Message<Object> batch = shared.factory().batch(all);
+                    return splitting == null ? batch : splitting.splittable(batch, included);
+                });
     }
 
     /**
-     * Like {@link #messages}, but delays each record until it has reached {@code age}.
+     * Like {@link #messages}, for a retry topic. It delays each record until it has reached {@code age}.
      *
+     * @param group the channel's group. The retries of other groups are skipped
      * @param asBatches whether to emit batch messages, each with one record
      */
-    Multi<LazyMessage> delayedMessages(Duration age, boolean asBatches) {
-        Multi<Batch> single = batches(1).onItem().transformToUniAndConcatenate(batch -> {
-            Duration rest = committer.remainingDelay(batch.records().get(0).timestampMillis(), age);
-            IncomingRecord counted =
+    Multi<LazyMessage> delayedMessages(Duration age, String group, boolean asBatches) {
+        return batches(1).onItem().transformToUniAndConcatenate(batch -> {
+            IncomingRecord record =
                     DelayedRetryStrategy.withCount(batch.records().get(0));
-            Uni<Batch> now = Uni.createFrom()
-                    .item(new Batch(List.of(counted), batch.partitions(), batch.leases(), batch.decoder()));
-            return rest.isZero()
-                    ? now
-                    : now.onItem()
-                            .delayIt()
-                            .onExecutor(Timers.SCHEDULER)
-                            .by(rest)
-                            .emitOn(shared.context());
+            if (DelayedRetryStrategy.isOfAnotherGroup(record, group)) {
+                return Uni.createFrom().<LazyMessage>item(() -> skip(record, batch));
+            }
+            return after(committer.remainingDelay(record.timestampMillis(), age))
+                    .chain(() -> decoder(List.of(record)))
+                    .map(decoder -> new Batch(List.of(record), batch.partitions(), batch.leases(), decoder))
+                    .<LazyMessage>map(
+                            due -> () -> asBatches ? batchMessage(admitAll(due), null) : message(record, due));
         });
-        return asBatches ? decoded(single).map(this::batchMessage) : oneByOne(decoded(single));
+    }
+
+    private Uni<Void> after(Duration delay) {
+        Uni<Void> now = Uni.createFrom().voidItem();
+        return delay.isZero()
+                ? now
+                : now.onItem().delayIt().onExecutor(Timers.SCHEDULER).by(delay).emitOn(shared.context());
+    }
+
+    private Uni<@Nullable Message<?>> skip(IncomingRecord record, Batch batch) {
+        AdmittedRecord admitted = admit(record, batch);
+        return admitted == null ? Uni.createFrom().nullItem() : withoutMessage(outcomes.skip(admitted));
+    }
+
+    /** Yields null after a record's outcome, and nothing if that has stopped the channel. */
+    private <T> Uni<@Nullable T> withoutMessage(Uni<Void> outcome) {
+        return outcome.onFailure()
+                .recoverWithUni(Uni.createFrom().nothing())
+                .emitOn(shared.context())
+                .replaceWith(Uni.createFrom().nullItem());
     }
 
     private Multi<LazyMessage> oneByOne(Multi<Batch> batches) {
@@ -181,7 +224,7 @@ final class ChannelSource {
                 .map(records -> new Batch(records, committer.partitions(), leases.current(), shared.decoder()::decode))
                 .onItem()
                 .transformToUniAndConcatenate(
-                        batch -> Uni.createFrom().item(batch).emitOn(shared.context()))
+                        batch -> shared.held().room().replaceWith(batch).emitOn(shared.context()))
                 .onFailure()
                 .invoke(shared.failChannel());
     }
@@ -192,17 +235,23 @@ final class ChannelSource {
             return batches;
         }
         return batches.onItem()
-                .transformToUniAndConcatenate(batch -> shared.decoder()
-                        .decodeOnWorker(batch.records())
-                        .map(results -> new Batch(batch.records(), batch.partitions(), batch.leases(), results))
+                .transformToUniAndConcatenate(batch -> decoder(batch.records())
+                        .map(results -> new Batch(batch.records(), batch.partitions(), batch.leases(), results)));
+    }
+
+    private Uni<Function<IncomingRecord, Decoded>> decoder(List<IncomingRecord> records) {
+        return shared.decoder().mayBlock()
+                ? shared.decoder()
+                        .decodeOnWorker(records)
                         .onFailure()
                         .invoke(shared.failChannel())
-                        .emitOn(shared.context()));
+                        .emitOn(shared.context())
+                : Uni.createFrom().<Function<IncomingRecord, Decoded>>item(shared.decoder()::decode);
     }
 
     private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(IncomingRecord record, Batch batch) {
         AdmittedRecord admitted = admit(record, batch);
-        return admitted == null ? Uni.createFrom().nullItem() : message(admitted, () -> {});
+        return admitted == null ? Uni.createFrom().nullItem() : message(new Ready(admitted, batch.decoder()), () -> {});
     }
 
     /** Starts tracking a record. Returns null if its partition is revoked or rewound, or if the previous owner acknowledged it. */
@@ -212,13 +261,13 @@ final class ChannelSource {
         if (partition == null || partition.isRevoked() || lease == null || !lease.isCurrent()) {
             return null;
         }
-        boolean wasDoneBefore = partition.wasAckedByPreviousOwner(record.offset());
+        boolean wasDoneBefore = partition.wasAckedByPreviousOwner(record);
         DeliveredRecord delivery = committer.deliver(partition, record.offset());
         if (wasDoneBefore) {
             delivery.markDone();
             return null;
         }
-        return new AdmittedRecord(record, delivery, lease, batch.decoder());
+        return new AdmittedRecord(record, delivery, lease, shared.held());
     }
 
     /**
@@ -227,97 +276,30 @@ final class ChannelSource {
      *
      * @param onProcessed runs when the application has finished the record
      */
-    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(AdmittedRecord admitted, Runnable onProcessed) {
-        DeliveredRecord delivery = admitted.delivery();
-        committer.begin(delivery);
-        if (delivery.partition().isRevoked() || isInterrupted) {
-            delivery.release();
+    private Uni<@Nullable IncomingKafkaRecord<Object, Object>> message(Ready ready, Runnable onProcessed) {
+        AdmittedRecord admitted = ready.admitted();
+        if (!outcomes.begin(admitted)) {
             return Uni.createFrom().nullItem();
         }
-        shared.metrics().processingStarted();
         try {
-            return Uni.createFrom().item(newMessage(admitted, onProcessed));
-        } catch (RuntimeException e) {
+            // Call the commit handler first, because it must also see records that fail to deserialize.
+            List<Object> handlerMetadata = outcomes.metadata(admitted);
+            return Uni.createFrom()
+                    .item(shared.factory()
+                            .message(
+                                    admitted.record,
+                                    ready.decoder().apply(admitted.record),
+                                    admitted.lease,
+                                    handlerMetadata,
+                                    any -> outcomes.ack(admitted, onProcessed),
+                                    (reason, with) -> outcomes.fail(admitted, reason, with)
+                                            .invoke(onProcessed)
+                                            .subscribeAsCompletionStage()));
+        } catch (RuntimeException | Error e) {
             // Deserialization or the commit handler's metadata failed. The next record waits for the failure strategy,
             // so that a topic full of bad records cannot fill the producer's buffer with dead letters.
-            return fail(delivery, admitted.record(), e, Metadata.empty())
-                    .onFailure()
-                    .recoverWithUni(Uni.createFrom().nothing())
-                    .emitOn(shared.context())
-                    .replaceWith(Uni.createFrom().nullItem());
+            return withoutMessage(outcomes.fail(admitted, e, Metadata.empty()));
         }
-    }
-
-    private IncomingKafkaRecord<Object, Object> newMessage(AdmittedRecord admitted, Runnable onProcessed) {
-        IncomingRecord record = admitted.record();
-        DeliveredRecord delivery = admitted.delivery();
-        // Call the commit handler first, because it must also see records that fail to deserialize.
-        List<Object> handlerMetadata =
-                positions == null ? committer.metadata(record) : List.of(positions.claim(delivery.partition(), record));
-        return shared.factory()
-                .message(
-                        record,
-                        admitted.decoder().apply(record),
-                        admitted.lease(),
-                        handlerMetadata,
-                        any -> ack(delivery, record, onProcessed),
-                        (reason, with) -> fail(delivery, record, reason, with)
-                                .invoke(onProcessed)
-                                .subscribeAsCompletionStage());
-    }
-
-    private CompletionStage<Void> ack(DeliveredRecord delivery, IncomingRecord record, Runnable onProcessed) {
-        Throwable hidden = positions == null ? null : positions.hiddenFailure(record);
-        if (hidden != null) {
-            return fail(delivery, record, hidden, null).invoke(onProcessed).subscribeAsCompletionStage();
-        }
-        recordOutcome(delivery, record, null);
-        if (isInterrupted) {
-            delivery.release();
-            return CompletableFuture.completedFuture(null);
-        }
-        redelivery.passed(delivery);
-        return committer.done(delivery, record).whenComplete((done, failure) -> {
-            onProcessed.run();
-            if (failure != null) {
-                // The runtime requests no more messages after this, so release the partitions.
-                shared.failChannel().accept(failure);
-            }
-        });
-    }
-
-    /** Records metrics only for the first outcome, because an application may ack or nack a message twice. */
-    private void recordOutcome(DeliveredRecord delivery, IncomingRecord record, @Nullable Throwable failure) {
-        if (delivery.isFirstOutcome()) {
-            shared.metrics().processingEnded(record.topic(), delivery.startNanos(), failure);
-        }
-    }
-
-    /** Applies the failure strategy, unless a stop or the database is the cause. Fails if the channel stops as a result. */
-    private Uni<Void> fail(
-            DeliveredRecord delivery, IncomingRecord record, Throwable reason, @Nullable Metadata metadata) {
-        recordOutcome(delivery, record, reason);
-        if (isClosing || JvmExit.hasBegun()) {
-            isInterrupted = true;
-            LOG.log(
-                    System.Logger.Level.INFO,
-                    "Record {0} has failed while its channel stops, and will be read again: {1}",
-                    record,
-                    reason);
-            delivery.release();
-            return Uni.createFrom().voidItem();
-        }
-        Uni<Void> handled = redelivery.takesOver(record, reason)
-                ? redelivery.retry(consumer, delivery, record, reason)
-                : Uni.createFrom()
-                        .deferred(() -> shared.failures()
-                                .handle(record, reason, metadata == null ? Metadata.empty() : metadata))
-                        .chain(() -> Uni.createFrom().completionStage(() -> committer.failed(delivery, record)))
-                        .invoke(() -> redelivery.passed(delivery));
-        return handled.onFailure().invoke(failure -> {
-            delivery.release();
-            shared.failChannel().accept(failure);
-        });
     }
 
     List<Blockage> blockages() {
@@ -338,7 +320,7 @@ final class ChannelSource {
 
     /** Completes when the records in process are acknowledged and committed, or after {@code limit}. */
     Uni<Void> close(Duration limit) {
-        isClosing = true;
+        outcomes.beginClose();
         return consumer.close(limit);
     }
 }

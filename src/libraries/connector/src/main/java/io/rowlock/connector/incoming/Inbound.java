@@ -8,7 +8,7 @@ import org.eclipse.microprofile.reactive.messaging.Message;
 /** An incoming channel, of a consumer group, a share group or an inbox. */
 public interface Inbound {
 
-    /** Returns the channel's messages, for one subscriber. Consumption starts on subscription. The stream never completes. */
+    /** Returns the channel's messages, for one subscriber. Consumption starts on subscription. Only {@link #close} may complete the stream. */
     Multi<? extends Message<?>> messages();
 
     ChannelHealth health();

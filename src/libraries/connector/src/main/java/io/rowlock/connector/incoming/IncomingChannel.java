@@ -17,8 +17,10 @@ import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.commit.OutageRedelivery;
 import io.rowlock.connector.commit.Redelivery;
 import io.rowlock.connector.config.ApplicationBeans;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.ClientConfigMapper;
 import io.rowlock.connector.config.GroupAttributes;
+import io.rowlock.connector.config.Receivers;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
@@ -48,6 +50,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -70,11 +73,22 @@ public final class IncomingChannel implements Inbound {
     /** The failure strategies that give a record up sooner or later. */
     private static final Set<String> GIVING_UP = Set.of("ignore", "dead-letter-queue", "delayed-retry-topic");
 
+    private static final ChannelSource.LazyMessage END = () -> Uni.createFrom().nullItem();
+
     private final ConnectorAttributesIncomingConfiguration config;
     private final Map<String, String> attributes;
     private final ApplicationBeans beans;
     private final @Nullable ExactlyOnce exactlyOnce;
     private final String name;
+    private final String group;
+    private final boolean commitsOffsets;
+
+    /** Null unless the commits trail the acks. */
+    private final @Nullable StreamResults results;
+
+    /** Ends the stream of messages, at the clean stop of a channel whose commits trail. */
+    private final CompletableFuture<ChannelSource.LazyMessage> end = new CompletableFuture<>();
+
     private final Duration revokeTimeout;
     private final Duration unackedWarningAge;
     private final SerdeWorker worker;
@@ -104,7 +118,9 @@ public final class IncomingChannel implements Inbound {
             OpenTelemetry telemetry,
             ApplicationBeans beans,
             boolean addsSmallRyeMetadata,
-            @Nullable ExactlyOnce exactlyOnce) {
+            @Nullable ExactlyOnce exactlyOnce,
+            Receivers receivers,
+            EarlyAcks earlyAcks) {
         this.config = config;
         this.attributes = attributes;
         this.beans = beans;
@@ -112,6 +128,11 @@ public final class IncomingChannel implements Inbound {
         name = config.getChannel();
         revokeTimeout = Duration.ofMillis(config.getRevokeTimeout());
         unackedWarningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
+        group = configuredGroup(config).orElseGet(this::randomGroup);
+        commitsOffsets = CommitStrategy.of(config) != CommitStrategy.IGNORE || receivers.commitInTransactions();
+        results = CommitStrategy.of(config) == CommitStrategy.THROTTLED
+                ? earlyAcks.resultsOf(name, receivers, this::failResult)
+                : null;
         worker = new SerdeWorker(name);
         RecordDecoder decoder =
                 new RecordDecoder(config, attributes, beans::deserializationFailures, worker, beans.json(attributes));
@@ -120,20 +141,27 @@ public final class IncomingChannel implements Inbound {
         health = new ChannelHealth(config, client);
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
         failures = FailureStrategy.of(config, attributes, client, beans, exactlyOnce);
-        String group = configuredGroup(config).orElseGet(this::randomGroup);
         ChannelContext context = new ChannelContext(vertx);
+        Ordering ordering = Ordering.of(config, attributes);
         shared = new ChannelSource.Shared(
                 decoder,
                 new MessageFactory(config, group, decoder, addsSmallRyeMetadata, telemetry, context),
                 context,
                 failures,
-                Ordering.of(config, attributes),
+                config.getBatch()
+                        && !(exactlyOnce == null ? config.getFailureStrategy() : exactlyOnce.failureStrategy())
+                                .equals("fail"),
+                ordering,
+                ordering != null || receivers.settleEachMessage()
+                        ? HeldBytes.ofHeap(config.config()
+                                .getOptionalValue("concurrency", Integer.class)
+                                .orElse(1))
+                        : HeldBytes.unlimited(),
                 metrics,
                 ClientMeters.of("consumer", config),
                 this::fail);
         Subscription topics = TopicSelection.of(config, failures.outputTopics());
-        main = newSource(
-                ClientConfigMapper.consumer(config, group), CommitStrategy.of(config), topics, listener(group));
+        main = newSource(mainSettings(), CommitStrategy.of(config), topics, listener());
         retryGroups = new RetryGroups(group, failures.retryTopics());
         failures.retryTopics().forEach(topic -> addRetrySource(topic, false));
         // Kafka accepts 0, a scheduler does not.
@@ -146,6 +174,14 @@ public final class IncomingChannel implements Inbound {
         shared.meters()
                 .startConsumers(
                         () -> sources().stream().map(ChannelSource::consumer).toList(), client.admin());
+    }
+
+    private ConsumerConfig mainSettings() {
+        ConsumerConfig settings = ClientConfigMapper.consumer(config, group).withCommitsResets(commitsOffsets);
+        return attributes.containsKey("auto.offset.reset")
+                ? settings
+                : settings.withAutoOffsetReset(
+                        ChannelGroup.defaultReset(config, Objects.requireNonNull(settings.group()), commitsOffsets));
     }
 
     private synchronized void addRetrySource(String topic, boolean isMoved) {
@@ -172,17 +208,20 @@ public final class IncomingChannel implements Inbound {
             CommitStrategy configured,
             Subscription subscription,
             RebalanceListener applicationListener) {
-        String group = Objects.requireNonNull(consumer.group()).id();
+        String ownGroup = Objects.requireNonNull(consumer.group()).id();
         PositionHandler positions =
-                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, group, client, this::fail);
+                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, ownGroup, client, this::fail);
         CommitStrategy strategy = positions == null ? configured : CommitStrategy.CUSTOM;
         CommitHandler handler = positions == null && strategy == CommitStrategy.CUSTOM
-                ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, group, attributes)
+                ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, ownGroup, attributes)
                 : positions;
         // An application's rebalance listener may seek to other offsets.
         boolean resumes = config.getAssignSeek().isEmpty() && applicationListener == RebalanceListener.NONE;
         ChannelCommitter commits =
                 new ChannelCommitter(strategy, handler, resumes, client.eventLoop(), new SystemClock(), revokeTimeout);
+        if (results != null) {
+            commits.trail(results::horizonNanos);
+        }
         if (positions != null) {
             positions.attach(commits);
         }
@@ -224,15 +263,21 @@ public final class IncomingChannel implements Inbound {
                 .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class));
     }
 
+    /** A new group at each start would lose or repeat records, so only a channel that wants no offsets gets one. */
     private String randomGroup() {
-        if (!failures.retryTopics().isEmpty()) {
-            throw new IllegalArgumentException("failure-strategy=delayed-retry-topic needs a group.id. A new group"
-                    + " at each start would read the retry topics from the beginning");
+        if (CommitStrategy.of(config) != CommitStrategy.IGNORE
+                || config.getFailureStrategy().equals("delayed-retry-topic")) {
+            String prefix = "mp.messaging.incoming." + TopicSelection.baseChannelName(name);
+            throw new IllegalArgumentException(
+                    "Channel " + name + " needs a group.id. To continue where it has stopped, set "
+                            + prefix
+                            + ".group.id to the name of the service. To read only while it runs, and without retry topics, set "
+                            + prefix + ".commit-strategy=ignore");
         }
         return new SystemRandom().uuid().toString();
     }
 
-    private RebalanceListener listener(String group) {
+    private RebalanceListener listener() {
         return config.getConsumerRebalanceListenerName()
                 .map(wanted -> beans.listener(wanted)
                         .orElseThrow(() -> new IllegalArgumentException("no RebalanceListener bean has @Identifier(\""
@@ -246,11 +291,30 @@ public final class IncomingChannel implements Inbound {
         int recordsMax = config.getMaxPollRecords();
         Multi<ChannelSource.LazyMessage> first =
                 config.getBatch() ? main.batchMessages(recordsMax) : main.messages(recordsMax);
-        return (retries.isEmpty() ? first : withRetries(first))
-                .onItem()
-                .<Message<?>>transformToUniAndConcatenate(ChannelSource.LazyMessage::get)
+        Multi<ChannelSource.LazyMessage> all = (retries.isEmpty() ? first : withRetries(first))
                 .onCompletion()
                 .switchTo(Multi.createFrom().nothing());
+        return (results == null ? all : untilEnd(all, results))
+                .onItem()
+                .<Message<?>>transformToUniAndConcatenate(ChannelSource.LazyMessage::get)
+                .onFailure()
+                .invoke(this::fail);
+    }
+
+    private Multi<ChannelSource.LazyMessage> untilEnd(Multi<ChannelSource.LazyMessage> messages, StreamResults stream) {
+        return Multi.createBy()
+                .merging()
+                .withConcurrency(2)
+                .withRequests(1)
+                .streams(messages, Multi.createFrom().completionStage(end.minimalCompletionStage()))
+                .select()
+                .first(message -> message != END)
+                .onCancellation()
+                .invoke(() -> {
+                    if (!end.isDone()) {
+                        stream.broken();
+                    }
+                });
     }
 
     private Multi<ChannelSource.LazyMessage> withRetries(Multi<ChannelSource.LazyMessage> first) {
@@ -270,7 +334,7 @@ public final class IncomingChannel implements Inbound {
                         .chain(() -> topics.ensureExists(topic, model))
                         .onItem()
                         .transformToMulti(partitions -> Objects.requireNonNull(retries.get(topic))
-                                .delayedMessages(DelayedRetryStrategy.delay(topic), config.getBatch()))));
+                                .delayedMessages(DelayedRetryStrategy.delay(topic), group, config.getBatch()))));
         return Multi.createBy()
                 .merging()
                 .withConcurrency(all.size())
@@ -294,9 +358,25 @@ public final class IncomingChannel implements Inbound {
     /** Stops the channel and closes its consumers, so that other group members take over the partitions. */
     private void fail(Throwable why) {
         if (hasFailed.compareAndSet(false, true)) {
-            LOG.log(System.Logger.Level.ERROR, "Channel " + name + " failed and has stopped consuming", why);
+            // Health comes first, because logging can fail for lack of memory.
             health.markFailed(why);
+            if (results != null) {
+                results.broken();
+            }
+            LOG.log(System.Logger.Level.ERROR, "Channel " + name + " failed and has stopped consuming", why);
             closeSources().subscribe().with(done -> {}, this::logFailure);
+        }
+    }
+
+    /** The records of a stream's failed result are unknown, so no failure strategy can take them. A restart reads them again. */
+    private void failResult(Throwable why) {
+        if (config.getFailureStrategy().equals("ignore")) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Channel " + name + ": skipping a failed result (failure-strategy=ignore)",
+                    why);
+        } else {
+            fail(why);
         }
     }
 
@@ -345,7 +425,11 @@ public final class IncomingChannel implements Inbound {
                     name,
                     slow);
         }
-        health.warning(blockages.isEmpty() ? slow : Blockage.describe(blockages));
+        String awaited = sources().stream()
+                .flatMap(source -> source.consumer().awaitedTransactions().stream())
+                .findFirst()
+                .orElse(null);
+        health.warning(blockages.isEmpty() ? (slow == null ? awaited : slow) : Blockage.describe(blockages));
         lastWarned = slowest;
     }
 
@@ -357,7 +441,8 @@ public final class IncomingChannel implements Inbound {
         if (!config.getGracefulShutdown()) {
             sources().forEach(source -> source.commits().disableRevokeWait());
         }
-        return closeSources()
+        return finishStream()
+                .chain(this::closeSources)
                 .onFailure()
                 .invoke(this::logFailure)
                 .onItemOrFailure()
@@ -366,6 +451,30 @@ public final class IncomingChannel implements Inbound {
                 .transformToUni((done, failure) -> worker.close(SERDE_CLOSE_LIMIT))
                 .onItemOrFailure()
                 .transformToUni((done, failure) -> client.close());
+    }
+
+    /** Completes a stream that buffers acknowledged records, and waits for its last results. The last commit then has all acks. */
+    private Uni<Void> finishStream() {
+        if (results == null || !results.canFinish() || !config.getGracefulShutdown() || revokeTimeout.isZero()) {
+            return Uni.createFrom().voidItem();
+        }
+        shared.context().execute(() -> end.complete(END));
+        return results.finished()
+                .ifNoItem()
+                .after(revokeTimeout)
+                .on(Timers.SCHEDULER)
+                .recoverWithItem(false)
+                .invoke(isWhole -> {
+                    if (isWhole) {
+                        sources().forEach(source -> source.commits().trail(null));
+                    } else {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "The stream of channel {0} has not finished within revoke-timeout, so the next start reads its last minute again",
+                                name);
+                    }
+                })
+                .replaceWithVoid();
     }
 
     private synchronized Uni<Void> closeSources() {

@@ -30,13 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The commit strategy of an exactly-once consumer. It starts each partition at its position, rewinds it after a transaction that did
  * not commit, and mirrors the positions of an application's database to the group. Confined to the client's event loop, except for
- * {@link #claim}, {@link #hiddenFailure} and the methods of {@link Redelivery}.
+ * {@link #claim}, {@link #forget}, {@link #hiddenFailure} and the methods of {@link Redelivery}.
  */
 public final class PositionHandler implements CommitHandler, Redelivery {
 
@@ -106,6 +107,11 @@ public final class PositionHandler implements CommitHandler, Redelivery {
         RecordClaim claim = partition.add(record);
         channel.claims.put(record, claim);
         return claim;
+    }
+
+    /** Drops the claim of a record that is not delivered again, because its partition was revoked or rewound. */
+    public void forget(IncomingRecord record) {
+        channel.claims.remove(record);
     }
 
     /** Returns at once, because the database may be down for longer than a rebalance may take. */
@@ -310,7 +316,10 @@ public final class PositionHandler implements CommitHandler, Redelivery {
                         .filter(each -> each.firstOpenOffset() != PartitionClaims.NO_OFFSET)
                         .toList()
                 : List.of(partition);
-        affected.stream().filter(each -> each != partition).forEach(each -> each.countFailure(cause));
+        // A failure of the method belongs to one record once its batch is split, and the other partitions need not
+        // wait.
+        boolean blocksAll = problem != null || SqlFailures.isTransient(cause);
+        affected.stream().filter(each -> blocksAll && each != partition).forEach(each -> each.countFailure(cause));
         affected.forEach(PartitionClaims::deactivate);
         consumer.pause(ids(affected));
         // The pause is a task on the loop. The new trackers must follow it, or they would admit records from before the
@@ -322,15 +331,14 @@ public final class PositionHandler implements CommitHandler, Redelivery {
             old.stream()
                     .filter(each -> each.firstOpenOffset() != PartitionClaims.NO_OFFSET)
                     .forEach(each -> consumer.seek(each.id, StartOffset.at(each.firstOpenOffset())));
-            loadLater(
-                    consumer,
-                    old.stream()
-                            .map(each -> track(
-                                    each.id,
-                                    each.hasChangedTopic() ? PartitionClaims.NO_OFFSET : each.firstOpenOffset(),
-                                    each.blockage()))
-                            .toList(),
-                    blockage.attempts());
+            Map<Boolean, List<PartitionClaims>> byWait = old.stream()
+                    .map(each -> track(
+                            each.id,
+                            each.hasChangedTopic() ? PartitionClaims.NO_OFFSET : each.firstOpenOffset(),
+                            each.blockage()))
+                    .collect(Collectors.partitioningBy(each -> blocksAll || each.id.equals(partition.id)));
+            loadLater(consumer, byWait.getOrDefault(true, List.of()), blockage.attempts());
+            load(consumer, byWait.getOrDefault(false, List.of()), 0);
         });
     }
 

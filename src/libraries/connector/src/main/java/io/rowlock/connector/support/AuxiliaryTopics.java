@@ -4,6 +4,7 @@ import io.rowlock.client.Admin;
 import io.rowlock.client.NewTopic;
 import io.rowlock.client.TopicDescription;
 import io.smallrye.mutiny.Uni;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -33,6 +34,17 @@ public final class AuxiliaryTopics {
      * the broker may auto-create the topic.
      */
     public Uni<Integer> ensureExists(String topic, String model) {
+        return ensureExists(topic, model, CONFIGS);
+    }
+
+    /** Like {@link #ensureExists}, for dead letters. They have no time limit, because their originals expire. */
+    public Uni<Integer> ensureExistsForDeadLetters(String topic, String model) {
+        Map<String, String> configs = new HashMap<>(CONFIGS);
+        configs.put("retention.ms", "-1");
+        return ensureExists(topic, model, configs);
+    }
+
+    private Uni<Integer> ensureExists(String topic, String model, Map<String, String> configs) {
         return admin.describeTopics(List.of(topic, model))
                 .chain(found -> {
                     TopicDescription own = found.get(topic);
@@ -40,7 +52,7 @@ public final class AuxiliaryTopics {
                     if (own != null || other == null) {
                         return Uni.createFrom().item(own == null ? UNKNOWN : own.partitions());
                     }
-                    NewTopic wanted = new NewTopic(topic, other.partitions(), NewTopic.DEFAULT, CONFIGS);
+                    NewTopic wanted = new NewTopic(topic, other.partitions(), NewTopic.DEFAULT, configs);
                     return admin.createTopics(List.of(wanted)).replaceWith(other.partitions());
                 })
                 .onFailure()

@@ -55,7 +55,10 @@ class PartitionAckTrackerTest {
         OffsetAndMetadata due = Objects.requireNonNull(partition.nextThrottledCommit());
         assertThat(due.offset()).isEqualTo(10);
         AckedOffsetRanges done = AckedOffsetRanges.decode(due);
-        assertThat(LongStream.range(0, 20).filter(done::contains).toArray()).containsExactly(11, 13);
+        assertThat(LongStream.range(0, 20)
+                        .filter(offset -> done.contains(offset, RecordOrigin.NONE))
+                        .toArray())
+                .containsExactly(11, 13);
         assertThat(Objects.requireNonNull(partition.nextLatestCommit()).offset())
                 .isEqualTo(14);
     }
@@ -67,6 +70,21 @@ class PartitionAckTrackerTest {
         records.get(1).release();
         records.get(2).markDone();
         assertThat(due()).isEqualTo(1);
+    }
+
+    @Test
+    void aTrailingCommitHasOnlyTheAcksFromBeforeTheHorizon() {
+        deliver(0, 1).forEach(DeliveredRecord::markDone);
+        assertThat(partition.nextTrailingCommit(100, 40)).isNull();
+        deliver(2).forEach(DeliveredRecord::markDone);
+        assertThat(partition.nextTrailingCommit(150, 99)).isNull();
+        assertThat(partition.nextTrailingCommit(160, 100)).isEqualTo(OffsetAndMetadata.of(2));
+        assertThat(partition.nextTrailingCommit(170, 149))
+                .as("after a failed commit")
+                .isEqualTo(OffsetAndMetadata.of(2));
+        partition.committed(OffsetAndMetadata.of(2));
+        assertThat(partition.nextTrailingCommit(180, 149)).isNull();
+        assertThat(partition.nextTrailingCommit(210, 150)).isEqualTo(OffsetAndMetadata.of(3));
     }
 
     /** Its topic was re-created, or the application went back. */
@@ -87,14 +105,15 @@ class PartitionAckTrackerTest {
     /** The first record was never done, and is in process again when the topic is re-created. */
     @Test
     void rewindDiscardsThePreviousOwnersAcks() {
-        OffsetAndMetadata last = new OffsetAndMetadata(0, -1, AckedOffsetRanges.encode(List.of(0L), 501));
+        OffsetAndMetadata last =
+                new OffsetAndMetadata(0, -1, AckedOffsetRanges.encode(List.of(0L), 501, RecordOrigin.NONE));
         PartitionAckTracker next = new PartitionAckTracker(partition.id(), Integer.MAX_VALUE, Runnable::run);
         next.resume(AckedOffsetRanges.decode(last));
-        assertThat(next.wasAckedByPreviousOwner(0)).isFalse();
-        assertThat(next.wasAckedByPreviousOwner(1)).isTrue();
-        assertThat(next.wasAckedByPreviousOwner(0)).isFalse();
-        assertThat(next.wasAckedByPreviousOwner(1)).isFalse();
-        assertThat(next.wasAckedByPreviousOwner(500)).isFalse();
+        assertThat(next.wasAckedByPreviousOwner(0, RecordOrigin.NONE)).isFalse();
+        assertThat(next.wasAckedByPreviousOwner(1, RecordOrigin.NONE)).isTrue();
+        assertThat(next.wasAckedByPreviousOwner(0, RecordOrigin.NONE)).isFalse();
+        assertThat(next.wasAckedByPreviousOwner(1, RecordOrigin.NONE)).isFalse();
+        assertThat(next.wasAckedByPreviousOwner(500, RecordOrigin.NONE)).isFalse();
     }
 
     @Test

@@ -60,6 +60,9 @@ public class Channels {
         String name = ChannelConfig.nameOf(config);
         ChannelSignatures signatures = new ChannelSignatures(beans);
         ServerRules.checkIncoming(config, signatures);
+        if (ServerRules.acknowledgesEarly(name, signatures)) {
+            connector.earlyAcks().declare(name);
+        }
         Type type = signatures.consumedTypes(name).stream()
                 .map(Signatures::payload)
                 .findFirst()
@@ -141,7 +144,8 @@ public class Channels {
         };
         results.addChannel(name);
         return new OutgoingStream(
-                (Flow.Subscriber<Message<?>>) connector.getSubscriber(config),
+                connector.earlyAcks().watchSubscriber(name, (Flow.Subscriber<Message<?>>)
+                        connector.getSubscriber(config)),
                 payload -> results.take(name, payload),
                 server.workers(),
                 requests);

@@ -38,21 +38,18 @@ final class ServerRules {
                     "Channel {0} has one consumer, because this server ignores concurrency",
                     channel);
         }
-        for (Method method : signatures.downstreamMethods(channel)) {
-            if (Server.IS_HELIDON
-                    && Signatures.mapsPayloads(method)
-                    && (!methods.contains(method)
-                            || !ChannelConfig.isRowlock(
-                                    ConnectorFactory.OUTGOING_PREFIX,
-                                    method.getAnnotation(Outgoing.class).value()))) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Channel {0} can lose the results of {1} in a crash, because Helidon acknowledges a record when that method returns."
-                                + " Take a Message, and return message.withPayload(result)",
-                        channel,
-                        method.getName());
-            }
-        }
+    }
+
+    /** Helidon acknowledges a record when a method returns. The connector can delay that only for a result that it writes itself. */
+    static boolean acknowledgesEarly(String channel, ChannelSignatures signatures) {
+        List<Method> first = signatures.incomingMethods(channel);
+        return Server.IS_HELIDON
+                && signatures.downstreamMethods(channel).stream()
+                        .filter(Signatures::mapsPayloads)
+                        .anyMatch(method -> !first.contains(method)
+                                || !ChannelConfig.isRowlock(
+                                        ConnectorFactory.OUTGOING_PREFIX,
+                                        method.getAnnotation(Outgoing.class).value()));
     }
 
     /** @throws IllegalArgumentException if the attribute is on and cannot work */

@@ -1,0 +1,69 @@
+package io.rowlock.connector;
+
+import static io.rowlock.connector.IncomingConfig.GROUP;
+import static io.rowlock.connector.IncomingConfig.atDefaults;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.embedded.junit.WithRowlock;
+import io.rowlock.testkit.wait.Wait;
+import io.smallrye.reactive.messaging.annotations.Blocking;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
+import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the failure of a list belongs to one record. */
+@WithRowlock(topics = "topic")
+class FailedBatchTest {
+
+    @ApplicationScoped
+    static class Store {
+        private final Queue<Integer> rows = new ConcurrentLinkedQueue<>();
+
+        public record Order(int id) {}
+
+        @Incoming("in")
+        @Blocking
+        void store(List<Order> orders) {
+            if (orders.contains(new Order(77))) {
+                throw new IllegalStateException("No such account");
+            }
+            orders.forEach(order -> rows.add(order.id()));
+        }
+
+        List<Integer> rows() {
+            return List.copyOf(rows);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"id\":77}", "not JSON"})
+    void onlyTheBadRecordOfAListBecomesADeadLetter(String bad, EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write(
+                "topic",
+                IntStream.range(0, 200)
+                        .mapToObj(id -> id == 77 ? bad : "{\"id\":" + id + "}")
+                        .toArray(String[]::new));
+        Map<String, String> config =
+                atDefaults(broker, "batch", "true", "failure-strategy", "dead-letter-queue", "max.poll.records", "120");
+        config.remove("mp.messaging.incoming.in.value.deserializer");
+        try (Application application = Application.start(config, Store.class)) {
+            Wait.await("the rows")
+                    .untilAsserted(
+                            () -> assertThat(application.bean(Store.class).rows())
+                                    .isEqualTo(IntStream.range(0, 200)
+                                            .filter(id -> id != 77)
+                                            .boxed()
+                                            .toList()));
+        }
+        assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly(bad);
+        assertThat(topics.committed(GROUP, "topic")).containsValue(200L);
+    }
+}
