@@ -11,6 +11,7 @@ import io.rowlock.testkit.wait.Wait;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.apache.kafka.clients.admin.Admin;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
@@ -29,7 +31,7 @@ class QueueChannelTest {
 
     private final RuntimeException broken = new IllegalStateException("broken");
 
-    private final String group = "queue-" + UUID.randomUUID();
+    private final String group = "queue-" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
 
     private Map<String, String> queue(EmbeddedBroker broker, String... attributes) {
         Map<String, String> config = IncomingConfig.ofRowlock(broker, attributes);
@@ -90,6 +92,9 @@ class QueueChannelTest {
             Wait.result(reader.next().nack(broken));
             topics.awaitDrained(group);
             assertThat(topics.readValues("dead-letter-topic-in", 1)).containsExactly("bad");
+            try (Admin admin = Admin.create(broker.clientProperties())) {
+                assertThat(admin.listTopics().names().get()).doesNotContain("dlq." + group);
+            }
         }
     }
 
@@ -238,6 +243,56 @@ class QueueChannelTest {
         }
     }
 
+    @ApplicationScoped
+    static class ReadOnlyWorker {
+        static final Duration OUTAGE = Duration.ofSeconds(20);
+
+        private final long startNanos = System.nanoTime();
+        private final List<String> done = new CopyOnWriteArrayList<>();
+
+        @Incoming("in")
+        @Blocking
+        void work(String job) {
+            if (System.nanoTime() - startNanos < OUTAGE.toNanos()) {
+                throw readOnly();
+            }
+            done.add(job);
+        }
+
+        List<String> done() {
+            return done;
+        }
+    }
+
+    /** The outage lasts many times as long as a lock, its renewal and all attempts together. */
+    @Test
+    @LongTier
+    void allJobsAreDoneAfterALongOutage() {
+        try (EmbeddedBroker broker = EmbeddedBroker.builder()
+                .topic("topic", 1)
+                .setting("group.share.min.record.lock.duration.ms", "3000")
+                .setting("group.share.record.lock.duration.ms", "3000")
+                .setting("group.share.delivery.count.limit", "2")
+                .start()) {
+            Topics topics = new Topics(broker);
+            topics.write("topic", Topics.numbers(0, 100));
+
+            try (Application application = Application.start(
+                    queue(
+                            broker,
+                            "failure-strategy",
+                            "dead-letter-queue",
+                            "share-group.unprocessed-record-max-age.ms",
+                            "1000"),
+                    ReadOnlyWorker.class)) {
+                topics.awaitDrained(group);
+
+                assertThat(application.bean(ReadOnlyWorker.class).done())
+                        .containsExactlyInAnyOrder(Topics.numbers(0, 100));
+            }
+        }
+    }
+
     @Test
     void anErrorFailsTheChannel(EmbeddedBroker broker) {
         try (Application application =
@@ -252,6 +307,19 @@ class QueueChannelTest {
             Wait.until("the channel is not live", () -> !application.isAlive());
             assertThat(application.liveness()).contains("OutOfMemoryError");
             assertThat(worker.calls()).isOne();
+        }
+    }
+
+    @Test
+    void atTheDefaultsAnUnreadableRecordGoesToTheGroupsDeadLetterTopic(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "no JSON", "{\"number\":1}");
+
+        try (Application application = Application.start(queue(broker, "batch", "true"), BatchWorker.class)) {
+            topics.awaitDrained(group);
+
+            assertThat(application.bean(BatchWorker.class).jobs()).containsExactly(new Job(1));
+            assertThat(topics.readValues("dlq." + group, 1)).containsExactly("no JSON");
         }
     }
 

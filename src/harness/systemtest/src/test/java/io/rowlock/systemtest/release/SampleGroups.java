@@ -62,6 +62,7 @@ final class SampleGroups {
         SampleData.append(bootstrap, JOBS, VALUES);
         set(admin, EMPTY + "share", "share.auto.offset.reset", "earliest");
         set(admin, EMPTY + "share", "share.delivery.count.limit", "10");
+        set(admin, ACTIVE + "share", "share.auto.offset.reset", "latest");
         set(admin, EMPTY + "streams", "streams.initial.rebalance.delay.ms", "0");
         for (String protocol : PROTOCOLS) {
             assertThat(consumeUntil(protocol, "accepted too")).isEqualTo(VALUES);

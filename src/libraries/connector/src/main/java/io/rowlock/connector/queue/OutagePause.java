@@ -34,8 +34,12 @@ final class OutagePause {
         current.complete(null);
     }
 
+    synchronized boolean isActive() {
+        return !end.isDone();
+    }
+
     /** Completes when the next message may be emitted. */
     synchronized Uni<Void> await() {
-        return end.isDone() ? Uni.createFrom().voidItem() : Uni.createFrom().completionStage(end.copy());
+        return Uni.createFrom().completionStage(end.copy());
     }
 }

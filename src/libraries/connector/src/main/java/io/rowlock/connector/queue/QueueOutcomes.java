@@ -43,9 +43,6 @@ final class QueueOutcomes {
 
     private static final int CAUSES_MAX = 100;
 
-    /** The consumer closes long before. */
-    private static final Duration STOP_DELAY = Duration.ofMinutes(1);
-
     /** One message in process. Only its first ack or nack counts. */
     final class InProcess {
 
@@ -139,12 +136,16 @@ final class QueueOutcomes {
             return CompletableFuture.completedFuture(null);
         }
 
-        /** If the strategy fails, the record is released and the channel stops. */
+        /**
+         * Accepts a record that the strategy has copied to a topic, or the broker would write a second dead letter. If the strategy fails, the
+         * record is released and the channel stops.
+         */
         private CompletionStage<Void> reject(Throwable reason, @Nullable Metadata metadata) {
             return Uni.createFrom()
                     .deferred(() ->
                             failures.handle(acquired.record(), reason, metadata == null ? Metadata.empty() : metadata))
-                    .invoke(() -> send(AcknowledgeType.REJECT))
+                    .invoke(() ->
+                            send(failures.outputTopics().isEmpty() ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT))
                     .onFailure()
                     .invoke(failure -> {
                         // In this order, so that the consumer does not acquire the record again.
@@ -211,18 +212,16 @@ final class QueueOutcomes {
         return type.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Completes with true when these records may be processed, or with false if the channel stops first. */
+    /**
+     * Yields whether these records may be processed now. Otherwise it postpones them, so that their locks are renewed, and completes when the
+     * pause has ended.
+     */
     Uni<Boolean> awaitTurn(List<AcquiredRecord> records) {
-        return pause.await()
-                .onCancellation()
-                .invoke(() -> postpone(records, Duration.ZERO))
-                .map(ended -> {
-                    if (isClosing) {
-                        postpone(records, STOP_DELAY);
-                        return false;
-                    }
-                    return true;
-                });
+        if (!pause.isActive()) {
+            return Uni.createFrom().item(true);
+        }
+        postpone(records, Duration.ZERO);
+        return pause.await().replaceWith(false);
     }
 
     /** Begins the records of one call of the method. */
