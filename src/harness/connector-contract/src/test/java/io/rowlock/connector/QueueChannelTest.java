@@ -8,6 +8,7 @@ import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.tier.LongTier;
 import io.rowlock.testkit.wait.Wait;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.sql.SQLException;
@@ -23,7 +24,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
+import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests channels with {@code share-group=true}. */
 @WithRowlock(topics = "topic")
@@ -31,7 +35,7 @@ class QueueChannelTest {
 
     private final RuntimeException broken = new IllegalStateException("broken");
 
-    private final String group = "queue-" + Long.toHexString(UUID.randomUUID().getLeastSignificantBits());
+    private final String group = "queue-" + UUID.randomUUID();
 
     private Map<String, String> queue(EmbeddedBroker broker, String... attributes) {
         Map<String, String> config = IncomingConfig.ofRowlock(broker, attributes);
@@ -323,12 +327,36 @@ class QueueChannelTest {
         }
     }
 
+    @ApplicationScoped
+    static class BufferingWorker {
+        @Incoming("in")
+        @Outgoing("groups")
+        Multi<List<String>> group(Multi<String> jobs) {
+            return jobs.group().intoLists().of(100);
+        }
+
+        @Incoming("groups")
+        void work(List<String> jobs) {}
+    }
+
     @Test
-    void anExplicitLatestSkipsTheExistingRecords(EmbeddedBroker broker) throws Exception {
+    void aStreamOfPayloadsCannotReadAQueue(EmbeddedBroker broker) {
+        assertThatThrownBy(() -> Application.start(queue(broker), BufferingWorker.class))
+                .hasStackTraceContaining("accepted before they are processed");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExplicitLatestOrATemporaryGroupSkipsTheExistingRecords(boolean isTemporary, EmbeddedBroker broker)
+            throws Exception {
+        Map<String, String> config = isTemporary ? queue(broker) : queue(broker, "auto.offset.reset", "latest");
+        if (isTemporary) {
+            config.put("quarkus.uuid", group.substring("queue-".length()));
+        }
         Topics topics = new Topics(broker);
         topics.write("topic", "old");
 
-        try (Application application = Application.start(queue(broker, "auto.offset.reset", "latest"), Reader.class)) {
+        try (Application application = Application.start(config, Reader.class)) {
             topics.awaitDrained(group);
             topics.write("topic", "new");
 

@@ -14,7 +14,7 @@ import java.time.Duration;
  * {@code READ_COMMITTED} are Rowlock's defaults, and need no such rights there.
  *
  * @param groupId must not be the id of a consumer group
- * @param autoOffsetReset where the group starts in a partition that it has never read
+ * @param autoOffsetReset where the group starts in a partition that it has never read. {@code AUTO} is {@code EARLIEST}
  * @param isolationLevel whether the group receives the records of open and aborted transactions
  * @param fetch its {@code partitionMaxBytes} does not apply. {@code bufferBytes} limits the decoded size of the records that are not acknowledged
  * @param acquiredMax the limit on acquired records that are not acknowledged. Each further leader may add 1 record

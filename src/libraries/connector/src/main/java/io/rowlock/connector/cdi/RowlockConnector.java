@@ -131,7 +131,13 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
             Receivers receivers = new Receivers(settings.getChannel(), new ChannelSignatures(beanManager));
             channel = group.isQueue()
                     ? new QueueChannel(
-                            vertx(), settings, resolved.attributes(), telemetry(), beans, addsSmallRyeMetadata)
+                            vertx(),
+                            settings,
+                            resolved.attributes(),
+                            telemetry(),
+                            beans,
+                            addsSmallRyeMetadata,
+                            earlyAcks.appliesTo(settings.getChannel(), receivers))
                     : new IncomingChannel(
                             vertx(),
                             settings,

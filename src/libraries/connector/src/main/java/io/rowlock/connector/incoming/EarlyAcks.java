@@ -24,10 +24,15 @@ public final class EarlyAcks {
         declared.add(channel);
     }
 
+    /** Whether the channel's records are acknowledged early. */
+    public boolean appliesTo(String channel, Receivers receivers) {
+        return declared.contains(channel) || receivers.acknowledgeEarly();
+    }
+
     /** Returns null unless the channel's records are acknowledged early. The runtime creates the later channels after this call. */
     @Nullable
     StreamResults resultsOf(String channel, Receivers receivers, Consumer<Throwable> onFailure) {
-        if (!declared.contains(channel) && !receivers.acknowledgeEarly()) {
+        if (!appliesTo(channel, receivers)) {
             return null;
         }
         Set<String> last = receivers.lastChannels();

@@ -72,15 +72,27 @@ public final class QueueChannel implements Inbound {
     /** Confined to the timer's thread. */
     private @Nullable InProcess lastWarned;
 
-    /** @throws IllegalArgumentException if an attribute is invalid */
+    /**
+     * @param acknowledgesEarly whether the runtime acknowledges payloads as they enter a stream, although the application has not requested that
+     * @throws IllegalArgumentException if it does, or if an attribute is invalid
+     */
     public QueueChannel(
             Vertx vertx,
             ConnectorAttributesIncomingConfiguration config,
             Map<String, String> attributes,
             OpenTelemetry telemetry,
             ApplicationBeans beans,
-            boolean addsSmallRyeMetadata) {
+            boolean addsSmallRyeMetadata,
+            boolean acknowledgesEarly) {
         name = config.getChannel();
+        // The acks of a consumer group can trail those of a stream. A queue would have to keep a minute of records
+        // locked.
+        if (acknowledgesEarly) {
+            throw new IllegalArgumentException(
+                    "Channel " + name
+                            + " is a queue, but its records would be accepted before they are processed, and lost at a stop."
+                            + " Take messages instead of payloads, or return no stream. To accept the loss, annotate the method with @Acknowledgment(PRE_PROCESSING)");
+        }
         isBatch = config.getBatch();
         grace = Duration.ofMillis(config.getGracefulShutdown() ? config.getRevokeTimeout() : 0);
         settings = QueueSettings.of(config, new GroupAttributes(attributes));

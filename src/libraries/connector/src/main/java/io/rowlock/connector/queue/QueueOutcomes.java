@@ -9,6 +9,7 @@ import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.serde.RecordDecoder;
+import io.rowlock.connector.support.Failures;
 import io.rowlock.positions.JvmExit;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
@@ -21,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -29,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Metadata;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +39,6 @@ import org.jspecify.annotations.Nullable;
 final class QueueOutcomes {
 
     private static final System.Logger LOG = System.getLogger(QueueOutcomes.class.getName());
-
-    private static final int CAUSES_MAX = 100;
 
     /** One message in process. Only its first ack or nack counts. */
     final class InProcess {
@@ -237,10 +234,7 @@ final class QueueOutcomes {
 
     /** After an error such as {@link OutOfMemoryError}, the JVM may be broken. The attempt counts, because the record may be the cause. */
     private boolean failsChannel(Throwable reason) {
-        Optional<Throwable> error = Stream.iterate(reason, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .filter(Error.class::isInstance)
-                .findFirst();
+        Optional<Throwable> error = Failures.errorOf(reason);
         error.ifPresent(failChannel);
         return error.isPresent();
     }

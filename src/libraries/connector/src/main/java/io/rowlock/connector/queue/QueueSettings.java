@@ -1,14 +1,13 @@
 package io.rowlock.connector.queue;
 
 import io.rowlock.client.ConsumerConfig;
-import io.rowlock.client.IsolationLevel;
 import io.rowlock.client.OffsetReset;
 import io.rowlock.client.share.AcknowledgeType;
 import io.rowlock.client.share.ShareConsumerConfig;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.ClientConfigMapper;
 import io.rowlock.connector.config.GroupAttributes;
-import io.rowlock.connector.config.TopicSelection;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -47,17 +46,9 @@ public record QueueSettings(
         }
     }
 
-    /** The default includes the channel's name, because the application's name is its consumer group, and a group has only one type. */
-    public static Optional<String> group(ConnectorAttributesIncomingConfiguration config) {
-        return config.getGroupId()
-                .or(() -> ConfigProvider.getConfig()
-                        .getOptionalValue("quarkus.application.name", String.class)
-                        .map(application -> application + "-" + TopicSelection.baseChannelName(config.getChannel())));
-    }
-
     private static ShareConsumerConfig consumer(
             ConnectorAttributesIncomingConfiguration config, GroupAttributes attributes) {
-        String group = group(config)
+        String group = ChannelGroup.of(config, attributes.attributes())
                 .orElseThrow(() -> new IllegalArgumentException("a queue's workers need a common group. Set group.id"));
         String limit = attributes.get(GroupAttributes.RENEWAL_LIMIT).orElse("60000");
         if (!limit.matches("\\d{1,12}")) {
@@ -67,11 +58,21 @@ public record QueueSettings(
         ConsumerConfig common = ClientConfigMapper.consumer(config);
         return new ShareConsumerConfig(
                 group,
-                attributes.get("auto.offset.reset").isPresent() ? common.autoOffsetReset() : OffsetReset.EARLIEST,
-                attributes.get("isolation.level").isPresent() ? common.isolationLevel() : IsolationLevel.READ_COMMITTED,
+                attributes.get("auto.offset.reset").isPresent() ? common.autoOffsetReset() : defaultReset(group),
+                common.isolationLevel(),
                 common.fetch(),
                 config.getMaxPollRecords(),
                 Duration.ofMillis(Long.parseLong(limit)));
+    }
+
+    /** Workers share their group, so a UUID in its id makes it temporary only if it is the one of this process. */
+    private static OffsetReset defaultReset(String group) {
+        return ConfigProvider.getConfig()
+                        .getOptionalValue("quarkus.uuid", String.class)
+                        .filter(group::contains)
+                        .isPresent()
+                ? OffsetReset.LATEST
+                : OffsetReset.EARLIEST;
     }
 
     private static AcknowledgeType type(GroupAttributes attributes, String name, String byDefault) {

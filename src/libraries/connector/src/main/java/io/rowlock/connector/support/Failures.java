@@ -1,6 +1,7 @@
 package io.rowlock.connector.support;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Inspects the causes of a failure. */
@@ -12,8 +13,14 @@ public final class Failures {
 
     /** Whether an {@link Error} is the cause, such as a lack of memory or a missing class. No record is at fault for that. */
     public static boolean hasError(Throwable failure) {
+        return errorOf(failure).isPresent();
+    }
+
+    /** Returns the first {@link Error} among the causes. */
+    public static Optional<Throwable> errorOf(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
                 .limit(CAUSES_MAX)
-                .anyMatch(Error.class::isInstance);
+                .filter(Error.class::isInstance)
+                .findFirst();
     }
 }

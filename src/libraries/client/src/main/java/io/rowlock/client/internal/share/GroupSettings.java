@@ -1,6 +1,7 @@
 package io.rowlock.client.internal.share;
 
 import io.rowlock.client.ClientConfig;
+import io.rowlock.client.OffsetReset;
 import io.rowlock.client.internal.ApiAccess;
 import io.rowlock.client.internal.RetriableClientException;
 import io.rowlock.client.internal.network.BrokerConnection;
@@ -46,7 +47,7 @@ final class GroupSettings {
     GroupSettings(ShareConsumerConfig config, ClientConfig client) {
         this.groupId = config.groupId();
         this.client = client;
-        wanted.put("share.auto.offset.reset", config.autoOffsetReset().name().toLowerCase(Locale.ROOT));
+        wanted.put("share.auto.offset.reset", config.autoOffsetReset() == OffsetReset.LATEST ? "latest" : "earliest");
         wanted.put("share.isolation.level", config.isolationLevel().name().toLowerCase(Locale.ROOT));
     }
 

@@ -2,11 +2,10 @@ package io.rowlock.quarkus.devui;
 
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.TopicSelection;
-import io.rowlock.connector.incoming.IncomingChannel;
-import io.rowlock.connector.queue.QueueSettings;
 import io.smallrye.reactive.messaging.annotations.ConnectorAttribute.Direction;
 import io.smallrye.reactive.messaging.health.HealthReport;
 import io.smallrye.reactive.messaging.health.HealthReporter;
@@ -63,7 +62,7 @@ final class Channels {
     private static Channel incoming(ResolvedConfig config) {
         var settings = new ConnectorAttributesIncomingConfiguration(config.config());
         boolean queue = new GroupAttributes(config.attributes()).isQueue();
-        String group = (queue ? QueueSettings.group(settings) : IncomingChannel.configuredGroup(settings)).orElse(null);
+        String group = ChannelGroup.of(settings, config.attributes()).orElse(null);
         return new Channel(
                 settings.getChannel(),
                 true,
