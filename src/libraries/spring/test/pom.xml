@@ -23,6 +23,12 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- The version that Spring Boot's Hibernate needs. Quarkus' BOM would select an older one. -->
+      <dependency>
+        <groupId>org.hibernate.models</groupId>
+        <artifactId>hibernate-models</artifactId>
+        <version>1.1.2</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -80,7 +86,37 @@
           <artifactId>rowlock-testkit</artifactId>
           <scope>test</scope>
         </dependency>
-        <!-- The driver's API has these annotations, and javac warns without them. -->
+        <dependency>
+          <groupId>org.springframework</groupId>
+          <artifactId>spring-orm</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.hibernate.orm</groupId>
+          <artifactId>hibernate-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.aspectj</groupId>
+          <artifactId>aspectjweaver</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-health</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.micrometer</groupId>
+          <artifactId>micrometer-core</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- The APIs of the driver and of Actuator have these annotations, and javac warns without them. -->
+        <dependency>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-annotations</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>org.checkerframework</groupId>
           <artifactId>checker-qual</artifactId>

@@ -44,26 +44,31 @@ public final class OutboxTemplate<K, V> {
     private final RelayWakeUp wakeUp;
     private final Serializer<K> keys;
     private final Serializer<V> values;
+    private final @Nullable ProducerPlugins<K, V> plugins;
     private final ObservationRegistry observations;
     private final @Nullable KafkaTemplateObservationConvention convention;
 
-    /** Uses the serializers of a producer factory. */
+    /** Uses the serializers, the interceptors and the partitioner of a producer factory. */
     public OutboxTemplate(DataSource dataSource, ProducerFactory<K, V> producers) {
         this(
                 dataSource,
                 serializer(producers.getKeySerializer(), producers.getConfigurationProperties(), true),
-                serializer(producers.getValueSerializer(), producers.getConfigurationProperties(), false));
+                serializer(producers.getValueSerializer(), producers.getConfigurationProperties(), false),
+                new ProducerPlugins<>(producers),
+                ObservationRegistry.NOOP,
+                null);
     }
 
     /** Uses serializers that are already configured. */
     public OutboxTemplate(DataSource dataSource, Serializer<K> keys, Serializer<V> values) {
-        this(dataSource, keys, values, ObservationRegistry.NOOP, null);
+        this(dataSource, keys, values, null, ObservationRegistry.NOOP, null);
     }
 
     private OutboxTemplate(
             DataSource dataSource,
             Serializer<K> keys,
             Serializer<V> values,
+            @Nullable ProducerPlugins<K, V> plugins,
             ObservationRegistry observations,
             @Nullable KafkaTemplateObservationConvention convention) {
         this.dataSource = dataSource;
@@ -71,6 +76,7 @@ public final class OutboxTemplate<K, V> {
         this.wakeUp = new RelayWakeUp(dataSource);
         this.keys = keys;
         this.values = values;
+        this.plugins = plugins;
         this.observations = observations;
         this.convention = convention;
     }
@@ -82,7 +88,7 @@ public final class OutboxTemplate<K, V> {
      */
     public OutboxTemplate<K, V> withObservations(
             ObservationRegistry observations, @Nullable KafkaTemplateObservationConvention convention) {
-        return new OutboxTemplate<>(dataSource, keys, values, observations, convention);
+        return new OutboxTemplate<>(dataSource, keys, values, plugins, observations, convention);
     }
 
     @SuppressWarnings("unchecked")
@@ -101,6 +107,10 @@ public final class OutboxTemplate<K, V> {
         return serializer;
     }
 
+    DataSource dataSource() {
+        return dataSource;
+    }
+
     /** Writes a record without a key. */
     public void send(String topic, @Nullable V value) {
         send(topic, null, value);
@@ -112,9 +122,10 @@ public final class OutboxTemplate<K, V> {
     }
 
     /**
-     * Writes a record with its headers and its partition, if it has one.
+     * Writes a record with its headers and its partition, if it has one. JPA's changes are flushed first, unless the key and the value
+     * are simple values such as strings.
      *
-     * @throws IllegalTransactionStateException without a transaction of the data source
+     * @throws IllegalTransactionStateException without a transaction of the data source, or after its commit or rollback
      * @throws IllegalArgumentException if the record has a timestamp
      * @throws org.springframework.dao.DataAccessException if the database rejects the record, for example because of its size
      */
@@ -149,23 +160,20 @@ public final class OutboxTemplate<K, V> {
      * @throws IllegalTransactionStateException without a transaction of the data source
      */
     public boolean cancel(String id) {
-        if (!isInTransaction()) {
-            throw new IllegalTransactionStateException("Cancelling the record " + id
-                    + " needs a transaction of the outbox's data source. Cancel it from a @Transactional method");
-        }
+        requireTransaction("Cancelling the record " + id);
         return Boolean.TRUE.equals(jdbc.queryForObject("SELECT rowlock.cancel(?::text)", Boolean.class, id));
     }
 
-    private boolean isInTransaction() {
-        return TransactionSynchronizationManager.isActualTransactionActive()
-                && TransactionSynchronizationManager.hasResource(dataSource);
+    private void requireTransaction(String subject) {
+        if (!TransactionScope.isOpen(dataSource)) {
+            throw new IllegalTransactionStateException(subject
+                    + " needs an open transaction of the outbox's data source. Use a @Transactional method."
+                    + " After a commit, as in a @TransactionalEventListener, it needs the propagation REQUIRES_NEW");
+        }
     }
 
     private void write(String sql, ProducerRecord<K, V> record, String... furtherParameters) {
-        if (!isInTransaction()) {
-            throw new IllegalTransactionStateException("A record for topic " + record.topic()
-                    + " needs a transaction of the outbox's data source. Send it from a @Transactional method");
-        }
+        requireTransaction("A record for topic " + record.topic());
         if (record.timestamp() != null) {
             throw new IllegalArgumentException("A record for topic " + record.topic()
                     + " sets a timestamp, which the outbox cannot store. Remove it, or send it in a header");
@@ -173,15 +181,34 @@ public final class OutboxTemplate<K, V> {
         // Tracers and serializers add headers, which must not change the caller's record.
         ProducerRecord<K, V> copy = new ProducerRecord<>(
                 record.topic(), record.partition(), record.key(), record.value(), record.headers());
+        if (mayHoldEntity(record.key()) || mayHoldEntity(record.value())) {
+            TransactionScope.flushEntities();
+        }
+        Header[] given = copy.headers().toArray();
         KafkaTemplateObservation.TEMPLATE_OBSERVATION
                 .observation(
                         convention,
                         DefaultKafkaTemplateObservationConvention.INSTANCE,
                         () -> new KafkaRecordSenderContext(copy, "outboxTemplate", () -> null),
                         observations)
-                .observe(() -> execute(sql, copy, furtherParameters));
-        if (TransactionSynchronizationManager.isSynchronizationActive()) {
-            TransactionSynchronizationManager.registerSynchronization(wakeUp);
+                .observe(() -> {
+                    removeReplaced(copy.headers(), given);
+                    execute(sql, plugins == null ? copy : plugins.intercept(copy), furtherParameters);
+                });
+        TransactionSynchronizationManager.registerSynchronization(wakeUp);
+    }
+
+    private static boolean mayHoldEntity(@Nullable Object payload) {
+        return payload != null && !BeanUtils.isSimpleProperty(payload.getClass());
+    }
+
+    /** Spring Kafka 3 adds a tracer's headers to those of a forwarded record, instead of replacing them. */
+    @SuppressWarnings("ReferenceEquality")
+    private static void removeReplaced(Headers headers, Header[] given) {
+        for (Header header : headers.toArray()) {
+            if (Arrays.stream(given).noneMatch(each -> each == header)) {
+                headers.remove(header.key()).add(header);
+            }
         }
     }
 
@@ -189,6 +216,7 @@ public final class OutboxTemplate<K, V> {
         Headers headers = record.headers();
         byte[] key = keys.serialize(record.topic(), headers, record.key());
         byte[] value = values.serialize(record.topic(), headers, record.value());
+        Integer partition = plugins == null ? record.partition() : plugins.partition(record, key, value);
         jdbc.query(
                 sql,
                 produce -> {
@@ -196,7 +224,7 @@ public final class OutboxTemplate<K, V> {
                     produce.setBytes(2, key);
                     produce.setBytes(3, value);
                     produce.setString(4, json(headers.toArray()));
-                    produce.setObject(5, record.partition(), Types.INTEGER);
+                    produce.setObject(5, partition, Types.INTEGER);
                     for (int i = 0; i < furtherParameters.length; i++) {
                         produce.setString(6 + i, furtherParameters[i]);
                     }

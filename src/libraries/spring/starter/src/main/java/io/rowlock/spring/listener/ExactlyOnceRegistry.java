@@ -1,61 +1,122 @@
 package io.rowlock.spring.listener;
 
 import io.rowlock.positions.JvmExit;
+import io.rowlock.spring.health.ServiceHealth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.function.BooleanSupplier;
-import javax.sql.DataSource;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
+import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.interceptor.TransactionAttribute;
-import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.Assert;
-import org.springframework.util.StringUtils;
 
-/** Gives the container of each transactional listener a {@link PositionedConsumer} and an {@link ExactlyOnceListener}, or an {@link InboxListener}. */
+/**
+ * Gives the container of each transactional listener a {@link PositionedConsumer} and an {@link ExactlyOnceListener}, or an
+ * {@link InboxListener}. The other containers receive only the starter's defaults.
+ */
 public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
 
-    private final BeanFactory beans;
+    private final ConfigurableListableBeanFactory beans;
     private final GuaranteeLog guarantees;
+    private final ServiceHealth health;
+    private final ListenerIntents intents;
+    private final SharedGroups groups = new SharedGroups();
+    private final OpenTransactionLog openTransactions = new OpenTransactionLog();
 
-    ExactlyOnceRegistry(BeanFactory beans, GuaranteeLog guarantees) {
+    ExactlyOnceRegistry(ConfigurableListableBeanFactory beans, GuaranteeLog guarantees, ServiceHealth health) {
         this.beans = beans;
         this.guarantees = guarantees;
+        this.health = health;
+        this.intents = new ListenerIntents(beans);
     }
 
     @Override
     protected MessageListenerContainer createListenerContainer(
             KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory) {
         ListenerMethods methods = ListenerMethods.of(endpoint);
-        TransactionAttribute transaction = ListenerMethods.isSwitchedOff(endpoint) ? null : methods.transaction();
-        boolean hasInbox = InboxListener.isWanted(endpoint);
-        if (transaction == null) {
-            Assert.state(
-                    !hasInbox,
-                    () -> "Listener " + endpoint.getId() + " has an inbox, so it needs @Transactional, without "
-                            + ListenerMethods.SWITCH + "=false");
-            MessageListenerContainer plain = super.createListenerContainer(endpoint, factory);
-            guarantees.atLeastOnce(endpoint, methods, plain);
-            return plain;
+        TransactionAttribute attribute =
+                ListenerMethods.isFalse(endpoint, ListenerMethods.SWITCH) ? null : methods.transaction();
+        Assert.state(
+                !InboxListener.isWanted(endpoint) || attribute != null,
+                () -> "Listener " + endpoint.getId() + " has an inbox, so it needs @Transactional, without "
+                        + ListenerMethods.SWITCH + "=false");
+        MessageListenerContainer container = attribute == null
+                ? atLeastOnce(endpoint, factory, methods)
+                : exactlyOnce(endpoint, factory, methods, attribute);
+        if (container instanceof AbstractMessageListenerContainer<?, ?> && endpoint.getMainListenerId() == null) {
+            Properties own = container.getContainerProperties().getKafkaConsumerProperties();
+            Map<String, Object> settings = factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> containers
+                    ? ConsumerWrapper.settings(Objects.requireNonNull(containers.getConsumerFactory()), own)
+                    : Map.of();
+            groups.add(endpoint, methods, container, settings, getListenerContainerIds());
+            if (!settings.isEmpty()) {
+                openTransactions.watch(container, settings);
+            }
         }
-        if (!(factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> containers)) {
+        return container;
+    }
+
+    @Override
+    public void destroy() {
+        openTransactions.close();
+        super.destroy();
+    }
+
+    private MessageListenerContainer atLeastOnce(
+            KafkaListenerEndpoint endpoint, KafkaListenerContainerFactory<?> factory, ListenerMethods methods) {
+        intents.checkAtLeastOnce(endpoint, methods);
+        MessageListenerContainer created = createWrapped(endpoint, factory, null);
+        if (RetryTopics.areUsedBy(factory)) {
+            String original = endpoint.getMainListenerId();
+            if (original == null) {
+                RetryTopics.nameOwnGroup(created);
+            } else {
+                RetryTopics.skipOtherGroups(created, Objects.requireNonNull(getListenerContainer(original)));
+            }
+        } else if (created instanceof AbstractMessageListenerContainer<?, ?> container) {
+            ContainerProperties properties = container.getContainerProperties();
+            if (ListenerMethods.hasTransactionManager(container)) {
+                RetryForever.replaceDefaultProcessor(container);
+            } else if (container.getCommonErrorHandler() == null) {
+                container.setCommonErrorHandler(RetryForever.handler());
+            } else if (container.getCommonErrorHandler() instanceof DefaultErrorHandler
+                    && properties.getMessageListener() instanceof BatchMessageListener<?, ?> batches) {
+                properties.setMessageListener(AtLeastOnceBatches.around(batches));
+            }
+        }
+        guarantees.atLeastOnce(endpoint, methods, created);
+        return created;
+    }
+
+    private MessageListenerContainer exactlyOnce(
+            KafkaListenerEndpoint endpoint,
+            KafkaListenerContainerFactory<?> factory,
+            ListenerMethods methods,
+            TransactionAttribute attribute) {
+        if (!(factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?>)) {
             throw methods.rejection("it has retry topics, a share consumer or a custom container factory");
         }
-        PositionStore store = new PositionStore(
-                beans.getBean(DataSource.class), new TransactionTemplate(manager(transaction), transaction));
-        InboxListener inbox = hasInbox ? new InboxListener(store) : null;
-        AbstractMessageListenerContainer<?, ?> container = createWrapped(
+        intents.checkExactlyOnce(endpoint, methods);
+        ListenerTransaction transaction = new ListenerTransaction(beans, methods, attribute);
+        PositionStore store = transaction.store();
+        InboxListener inbox = InboxListener.isWanted(endpoint) ? new InboxListener(transaction) : null;
+        AbstractMessageListenerContainer<?, ?> container = (AbstractMessageListenerContainer<?, ?>) createWrapped(
                 endpoint,
-                containers,
+                factory,
                 inbox == null
                         ? (consumers, consumer, settings) -> new PositionedConsumer<>(consumer, store, settings)
                         : inbox::consumer);
@@ -76,13 +137,14 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         BooleanSupplier isStopping = () -> !container.isRunning() || JvmExit.hasBegun();
         if (inbox != null) {
             inbox.install(container, methods, isStopping);
+            health.watchInbox(inbox.inbox(), store.dataSource());
             guarantees.inbox(endpoint, methods);
             return container;
         }
         // The default handler never gives up on a record, so it can retry a batch as a whole.
         boolean hasOwnHandler = container.getCommonErrorHandler() != null;
         properties.setMessageListener(ExactlyOnceListener.around(
-                Objects.requireNonNull(properties.getMessageListener()), store, hasOwnHandler, isStopping));
+                Objects.requireNonNull(properties.getMessageListener()), transaction, hasOwnHandler, isStopping));
         if (!hasOwnHandler) {
             container.setCommonErrorHandler(RetryForever.handler());
         }
@@ -90,27 +152,40 @@ public final class ExactlyOnceRegistry extends KafkaListenerEndpointRegistry {
         return container;
     }
 
-    private PlatformTransactionManager manager(TransactionAttribute transaction) {
-        String qualifier = transaction.getQualifier();
-        return qualifier != null && StringUtils.hasText(qualifier)
-                ? BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, PlatformTransactionManager.class, qualifier)
-                : beans.getBean(PlatformTransactionManager.class);
-    }
-
     /**
      * A container keeps the consumer factory that its container factory had when it was created. Other listeners share that container
      * factory, so it gets its own consumer factory back. The registry creates one container at a time.
      */
-    private <K, V> AbstractMessageListenerContainer<?, ?> createWrapped(
+    private MessageListenerContainer createWrapped(
             KafkaListenerEndpoint endpoint,
-            AbstractKafkaListenerContainerFactory<?, K, V> containers,
-            ConsumerWrapper wrapper) {
-        ConsumerFactory<? super K, ? super V> consumers = Objects.requireNonNull(containers.getConsumerFactory());
-        containers.setConsumerFactory(wrapper.around(consumers));
+            KafkaListenerContainerFactory<?> factory,
+            @Nullable ConsumerWrapper wrapper) {
+        List<Runnable> restorations = new ArrayList<>();
         try {
-            return (AbstractMessageListenerContainer<?, ?>) super.createListenerContainer(endpoint, containers);
+            if (factory instanceof AbstractKafkaListenerContainerFactory<?, ?, ?> containers) {
+                restorations.add(wrapConsumers(containers, wrapper));
+            } else {
+                // A decorator, such as that for retry topics, does not reveal which of these it calls.
+                for (AbstractKafkaListenerContainerFactory<?, ?, ?> each : beans.getBeansOfType(
+                                AbstractKafkaListenerContainerFactory.class, false, false)
+                        .values()) {
+                    restorations.add(0, wrapConsumers(each, wrapper));
+                }
+            }
+            return super.createListenerContainer(endpoint, factory);
         } finally {
-            containers.setConsumerFactory(consumers);
+            restorations.forEach(Runnable::run);
         }
+    }
+
+    /** Returns the action that undoes it. */
+    private static <K, V> Runnable wrapConsumers(
+            AbstractKafkaListenerContainerFactory<?, K, V> containers, @Nullable ConsumerWrapper wrapper) {
+        ConsumerFactory<? super K, ? super V> consumers = containers.getConsumerFactory();
+        if (consumers == null) {
+            return () -> {};
+        }
+        containers.setConsumerFactory(ConsumerWrapper.around(consumers, wrapper));
+        return () -> containers.setConsumerFactory(consumers);
     }
 }

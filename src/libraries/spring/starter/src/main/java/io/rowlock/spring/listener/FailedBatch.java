@@ -1,10 +1,13 @@
 package io.rowlock.spring.listener;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.springframework.kafka.listener.BatchListenerFailedException;
 
 /** Finds the record that has failed a batch, by halving the batch. */
 final class FailedBatch {
@@ -25,6 +28,14 @@ final class FailedBatch {
         int middle = failed.size() / 2;
         return attempt(failed.subList(0, middle), transaction)
                 .or(() -> attempt(failed.subList(middle, failed.size()), transaction));
+    }
+
+    /** Returns the innermost exception with which a listener has named its bad record. */
+    static Optional<Throwable> namedRecord(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(100)
+                .filter(BatchListenerFailedException.class::isInstance)
+                .reduce((outer, inner) -> inner);
     }
 
     private static <R> Optional<R> attempt(List<R> part, Consumer<List<R>> transaction) {

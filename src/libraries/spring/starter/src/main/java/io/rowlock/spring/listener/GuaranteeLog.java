@@ -19,12 +19,16 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
- * Logs each listener's guarantee, and warns once of an at-least-once listener that starts a database transaction. It observes the
- * transaction managers, so the containers of such listeners stay as Spring creates them. Thread-safe.
+ * Logs each listener's guarantee, and warns once of an at-least-once listener that starts a database transaction. That concerns the calls
+ * that {@link ListenerIntents} cannot see at the start, such as those of event listeners. Thread-safe.
  */
 public final class GuaranteeLog implements BeanPostProcessor {
 
     private static final Log LOG = LogFactory.getLog(GuaranteeLog.class);
+
+    static final String ADVICE = "After a crash or a rebalance, its SQL and its outbox records can repeat."
+            + " Put @Transactional on the listener's own method. To accept repeats, add properties = \""
+            + ListenerMethods.SWITCH + "=false\" to its @KafkaListener";
 
     private record Watched(String name, ListenerMethods methods, MessageListenerContainer container) {}
 
@@ -40,7 +44,7 @@ public final class GuaranteeLog implements BeanPostProcessor {
 
     void atLeastOnce(KafkaListenerEndpoint endpoint, ListenerMethods methods, MessageListenerContainer container) {
         String name = name(endpoint, methods);
-        if (ListenerMethods.isSwitchedOff(endpoint)) {
+        if (ListenerMethods.isFalse(endpoint, ListenerMethods.SWITCH)) {
             LOG.info(name + " is at-least-once: it has " + ListenerMethods.SWITCH + "=false");
             return;
         }
@@ -86,10 +90,7 @@ public final class GuaranteeLog implements BeanPostProcessor {
             if (group.equals(listener.container().getGroupId())
                     && listener.methods().isOnTheStack()
                     && watched.remove(listener)) {
-                LOG.warn(listener.name() + " starts a database transaction, but is not exactly-once."
-                        + " After a crash or a rebalance, its SQL and its outbox records can repeat."
-                        + " Put @Transactional on the listener's own method. To accept repeats, add properties = \""
-                        + ListenerMethods.SWITCH + "=false\" to its @KafkaListener");
+                LOG.warn(listener.name() + " starts a database transaction, but is not exactly-once. " + ADVICE);
             }
         }
     }

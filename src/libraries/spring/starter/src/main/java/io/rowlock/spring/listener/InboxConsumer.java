@@ -4,6 +4,7 @@ import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.SqlFailures;
+import io.rowlock.spring.listener.Delivery.Claim;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
@@ -26,7 +26,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.transaction.TransactionSystemException;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -38,10 +37,11 @@ final class InboxConsumer implements InvocationHandler {
     private static final Log LOG = LogFactory.getLog(InboxConsumer.class);
 
     private final Consumer<?, ?> consumer;
+    private final ListenerTransaction transaction;
     private final PositionStore store;
     private final Inbox inbox;
     private final InboxDecoder decoder;
-    private final boolean startsAtEnd;
+    private final FirstStart firstStart;
     private final BooleanSupplier isPaused;
     private final BooleanSupplier isStopping;
     private final Semaphore wakeups = new Semaphore(0);
@@ -58,18 +58,19 @@ final class InboxConsumer implements InvocationHandler {
 
     InboxConsumer(
             Consumer<?, ?> consumer,
-            PositionStore store,
+            ListenerTransaction transaction,
             Inbox inbox,
             InboxDecoder decoder,
-            boolean startsAtEnd,
+            FirstStart firstStart,
             BooleanSupplier isPaused,
             BooleanSupplier isStopping) {
         this.isStopping = isStopping;
         this.consumer = consumer;
-        this.store = store;
+        this.transaction = transaction;
+        this.store = transaction.store();
         this.inbox = inbox;
         this.decoder = decoder;
-        this.startsAtEnd = startsAtEnd;
+        this.firstStart = firstStart;
         this.isPaused = isPaused;
     }
 
@@ -162,7 +163,10 @@ final class InboxConsumer implements InvocationHandler {
                 .map(each -> new TopicPartition(each.topic(), each.partition()))
                 .collect(Collectors.toSet());
         Map<Integer, Long> starts = new HashMap<>();
-        if (startsAtEnd) {
+        if (firstStart == FirstStart.LATEST
+                || (firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS
+                        && !FirstStart.topicsWithOffsets(consumer, List.of(inbox.topic()))
+                                .isEmpty())) {
             consumer.endOffsets(partitions).forEach((id, end) -> starts.put(id.partition(), end));
         }
         consumer.committed(partitions).forEach((id, next) -> {
@@ -173,7 +177,7 @@ final class InboxConsumer implements InvocationHandler {
         return starts;
     }
 
-    /** The container commits a record without an outcome only if an interceptor has dropped it. */
+    /** The container commits a record without an outcome only if an interceptor, a filter or an aspect has dropped it. */
     private void takeDropped(Map<?, ?> offsets) {
         InboxRecord record = current;
         if (record != null
@@ -194,29 +198,44 @@ final class InboxConsumer implements InvocationHandler {
     /** Runs the listener in the transaction that takes the current record. Throws only if the record may be at fault. */
     void process(Runnable listener) {
         InboxRecord record = Objects.requireNonNull(claim());
-        AtomicBoolean isTaken = new AtomicBoolean();
-        try {
-            store.inTransaction(() -> {
-                if (store.run(record::take)) {
-                    isTaken.set(true);
-                    failures = 0;
-                    listener.run();
-                    store.checkNotAborted();
+        Delivery delivery = transaction.deliver(() -> take(record), listener);
+        switch (delivery.outcome(SqlFailures::isTransient)) {
+            case COMMITTED -> {
+                if (delivery.hasThrown()) {
+                    LOG.warn(
+                            "Offset " + record.offset() + " of partition " + record.partition() + " in inbox "
+                                    + inbox.name() + " has failed, but its transaction has committed",
+                            delivery.reason());
                 }
-                return true;
-            });
-        } catch (RuntimeException e) {
-            boolean rollbackFailed =
-                    e instanceof TransactionSystemException ended && ended.getApplicationException() != null;
-            if (isTaken.get() && !SqlFailures.isTransient(e) && !rollbackFailed) {
-                countFailure(record, e);
-                throw e;
             }
-            if (!SqlFailures.isConflict(e)) {
-                backOff(e);
+            case PROCESSED, PARTLY_PROCESSED -> {
+                // Another worker has taken or tried the record.
             }
-            release(record);
+            // The container's commit takes it.
+            case DROPPED -> current = record;
+            case INTERRUPTED -> {
+                if (!SqlFailures.isConflict(delivery.reason())) {
+                    backOff(delivery.reason());
+                }
+                release(record);
+            }
+            case FAILED -> {
+                countFailure(record, delivery.reason());
+                throw delivery.reason();
+            }
         }
+    }
+
+    private Claim take(InboxRecord record) {
+        if (store.isInOtherDatabase()) {
+            throw new IllegalStateException("The listener's transaction is in another database than its inbox."
+                    + " Remove rowlock.inbox from a listener whose tenants have their own databases");
+        }
+        if (!store.run(record::take)) {
+            return Claim.PROCESSED;
+        }
+        failures = 0;
+        return Claim.NEW;
     }
 
     private void release(@Nullable InboxRecord record) {

@@ -11,7 +11,6 @@ import java.util.function.BooleanSupplier;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.config.KafkaListenerEndpoint;
@@ -35,15 +34,15 @@ final class InboxListener implements CommonErrorHandler {
     private static final Set<String> NAMES =
             Set.of(SWITCH, DEAD_LETTER_TOPIC, PREFIX + Inbox.MAX_ATTEMPTS, PREFIX + Inbox.BACKOFF);
 
-    private final PositionStore store;
+    private final ListenerTransaction transaction;
 
     // These are set before the container starts.
     private @Nullable Inbox inbox;
     private BooleanSupplier isPaused = () -> false;
     private BooleanSupplier isStopping = () -> false;
 
-    InboxListener(PositionStore store) {
-        this.store = store;
+    InboxListener(ListenerTransaction transaction) {
+        this.transaction = transaction;
     }
 
     /** @throws IllegalArgumentException if a property is misspelt */
@@ -60,16 +59,18 @@ final class InboxListener implements CommonErrorHandler {
     }
 
     InvocationHandler consumer(ConsumerFactory<?, ?> factory, Consumer<?, ?> consumer, Map<String, Object> settings) {
-        String reset = settings.getOrDefault(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest")
-                .toString();
         return new InboxConsumer(
                 consumer,
-                store,
-                Objects.requireNonNull(inbox),
+                transaction,
+                inbox(),
                 new InboxDecoder(factory, settings),
-                reset.equals("latest"),
+                FirstStart.of(settings),
                 isPaused,
                 isStopping);
+    }
+
+    Inbox inbox() {
+        return Objects.requireNonNull(inbox);
     }
 
     void install(AbstractMessageListenerContainer<?, ?> container, ListenerMethods methods, BooleanSupplier stops) {
@@ -94,7 +95,7 @@ final class InboxListener implements CommonErrorHandler {
                     + DEAD_LETTER_TOPIC);
         }
         container.setCommonErrorHandler(this);
-        properties.setMessageListener(ExactlyOnceListener.proxy(
+        properties.setMessageListener(ListenerProxy.of(
                 listener,
                 (onMessage, arguments) -> InboxConsumer.of(arguments[2])
                         .process(() ->

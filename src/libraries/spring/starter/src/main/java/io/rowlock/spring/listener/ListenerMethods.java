@@ -25,27 +25,29 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /** The methods of one listener, and the rules that they must meet to be exactly-once. */
-record ListenerMethods(Class<?> type, List<Method> methods) {
+record ListenerMethods(@Nullable Object bean, Class<?> type, List<Method> methods) {
 
     static final String SWITCH = "rowlock.exactly-once";
 
-    private static final TransactionAttributeSource ANNOTATIONS = new AnnotationTransactionAttributeSource(false);
+    static final TransactionAttributeSource ANNOTATIONS = new AnnotationTransactionAttributeSource(false);
 
     /** The list is empty for a listener that does not come from an annotation. */
     static ListenerMethods of(KafkaListenerEndpoint endpoint) {
         if (!(endpoint instanceof MethodKafkaListenerEndpoint<?, ?> annotated)) {
-            return new ListenerMethods(Object.class, List.of());
+            return new ListenerMethods(null, Object.class, List.of());
         }
         return new ListenerMethods(
+                annotated.getBean(),
                 AopUtils.getTargetClass(annotated.getBean()),
                 annotated instanceof MultiMethodKafkaListenerEndpoint<?, ?> handlers
                         ? handlers.getMethods()
                         : List.of(annotated.getMethod()));
     }
 
-    static boolean isSwitchedOff(KafkaListenerEndpoint endpoint) {
+    static boolean isFalse(KafkaListenerEndpoint endpoint, String property) {
         Properties properties = endpoint.getConsumerProperties();
-        return properties != null && "false".equals(properties.getProperty(SWITCH));
+        return properties != null
+                && "false".equals(properties.getProperty(property, "").strip());
     }
 
     String name() {
@@ -82,12 +84,9 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
                 all.size() == methods.size() && all.stream().allMatch(first::equals),
                 "its handlers have different @Transactional annotations");
         require(
-                first.getPropagationBehavior() == TransactionDefinition.PROPAGATION_REQUIRED && !first.isReadOnly(),
-                "its transaction is read-only, or has a propagation other than REQUIRED");
+                startsWritingTransaction(first),
+                "its transaction is read-only, or has a propagation that starts no transaction");
         for (Method method : methods) {
-            require(
-                    !namesAnErrorHandler(method) && !namesAnErrorHandler(type),
-                    "its errorHandler would run inside the failed transaction; use a CommonErrorHandler");
             require(method.getReturnType() == void.class, "it returns a value; send records with OutboxTemplate");
             require(
                     !AnnotatedElementUtils.hasAnnotation(method, Async.class)
@@ -101,6 +100,11 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
     }
 
     @SuppressWarnings({"deprecation", "removal"})
+    static boolean hasTransactionManager(AbstractMessageListenerContainer<?, ?> container) {
+        ContainerProperties properties = container.getContainerProperties();
+        return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
+    }
+
     void checkContainer(AbstractMessageListenerContainer<?, ?> listenerContainer, boolean isBatch) {
         ContainerProperties container = listenerContainer.getContainerProperties();
         CommonErrorHandler handler = listenerContainer.getCommonErrorHandler();
@@ -112,13 +116,27 @@ record ListenerMethods(Class<?> type, List<Method> methods) {
                 container.getTopicPartitions() == null,
                 "it assigns partitions itself instead of subscribing to topics");
         require(
-                container.getKafkaAwareTransactionManager() == null && container.getTransactionManager() == null,
+                !hasTransactionManager(listenerContainer),
                 "its container has a transaction manager, for example because of transaction-id-prefix");
     }
 
     private static boolean takesABatch(Method method) {
         return Arrays.stream(method.getParameterTypes())
                 .anyMatch(each -> Iterable.class.isAssignableFrom(each) || each == Message.class);
+    }
+
+    static boolean startsWritingTransaction(TransactionAttribute attribute) {
+        return !attribute.isReadOnly()
+                && switch (attribute.getPropagationBehavior()) {
+                    case TransactionDefinition.PROPAGATION_REQUIRED,
+                            TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+                            TransactionDefinition.PROPAGATION_NESTED -> true;
+                    default -> false;
+                };
+    }
+
+    boolean namesAnErrorHandler() {
+        return namesAnErrorHandler(type) || methods.stream().anyMatch(ListenerMethods::namesAnErrorHandler);
     }
 
     private static boolean namesAnErrorHandler(AnnotatedElement element) {

@@ -3,24 +3,26 @@ package io.rowlock.spring.listener;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.consumer.Consumer;
-import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Applies {@code auto.offset.reset} for a consumer that was created with {@code none}. Kafka's own {@code latest} would skip the whole backlog
+ * Applies a {@link FirstStart} for a consumer that was created with {@code none}. Kafka's own {@code latest} would skip the whole backlog
  * after one record has expired. Confined to the consumer's thread.
  */
 final class ResettingConsumer implements InvocationHandler {
@@ -29,30 +31,34 @@ final class ResettingConsumer implements InvocationHandler {
     private static final long CLOCK_SKEW_MILLIS = 60_000;
 
     private final Consumer<?, ?> consumer;
-    private final boolean startsAtEnd;
+    private final FirstStart firstStart;
     private final long startedAtMillis = System.currentTimeMillis();
 
-    private ResettingConsumer(Consumer<?, ?> consumer, boolean startsAtEnd) {
-        this.consumer = consumer;
-        this.startsAtEnd = startsAtEnd;
-    }
+    private @Nullable Pattern subscribedPattern;
 
-    /** @param factory creates Kafka's consumer with further settings */
-    static Consumer<?, ?> create(Map<String, Object> settings, Function<Map<String, String>, Consumer<?, ?>> factory) {
-        String reset = settings.getOrDefault(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest")
-                .toString()
-                .strip();
-        return reset.matches("earliest|latest")
-                ? ConsumerWrapper.proxy(
-                        Consumer.class,
-                        new ResettingConsumer(
-                                factory.apply(Map.of(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none")),
-                                reset.equals("latest")))
-                : factory.apply(Map.of());
+    /**
+     * The topics in which the group had an offset before this consumer joined it. A later check could find the first commit of another
+     * member of a new group, and would then skip the backlog of this member's partitions. Null until it is known.
+     */
+    private @Nullable Set<String> knownTopics;
+
+    ResettingConsumer(Consumer<?, ?> consumer, FirstStart firstStart) {
+        this.consumer = consumer;
+        this.firstStart = firstStart;
     }
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
+        if (method.getName().equals("subscribe") && arguments[0] instanceof Pattern pattern) {
+            subscribedPattern = pattern;
+        } else if (method.getName().equals("poll") && firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS) {
+            try {
+                knownTopics();
+            } catch (TimeoutException e) {
+                LOG.warn(group() + " cannot read its offsets, and retries: " + e.getMessage());
+                return ConsumerRecords.empty();
+            }
+        }
         while (true) {
             try {
                 return ReflectionUtils.invokeMethod(method, consumer, arguments);
@@ -71,12 +77,38 @@ final class ResettingConsumer implements InvocationHandler {
         }
     }
 
-    /** Includes the records since the consumer's start, unless the first of them is an old one with a timestamp in the future. */
-    private void seekToFirstStart(Set<TopicPartition> partitions) {
-        if (!startsAtEnd) {
-            consumer.seekToBeginning(partitions);
-            return;
+    private Set<String> knownTopics() {
+        if (knownTopics == null) {
+            Set<String> topics = new HashSet<>(consumer.subscription());
+            consumer.assignment().forEach(id -> topics.add(id.topic()));
+            if (subscribedPattern != null) {
+                consumer.listTopics().keySet().stream()
+                        .filter(subscribedPattern.asMatchPredicate())
+                        .forEach(topics::add);
+            }
+            knownTopics = FirstStart.topicsWithOffsets(consumer, topics);
         }
+        return knownTopics;
+    }
+
+    private void seekToFirstStart(Set<TopicPartition> partitions) {
+        Set<TopicPartition> atEnd = new HashSet<>();
+        for (TopicPartition id : partitions) {
+            if (firstStart == FirstStart.LATEST
+                    || (firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS
+                            && knownTopics().contains(id.topic()))) {
+                atEnd.add(id);
+            } else {
+                consumer.seekToBeginning(List.of(id));
+            }
+        }
+        if (!atEnd.isEmpty()) {
+            seekToOwnStart(atEnd);
+        }
+    }
+
+    /** Includes the records since the consumer's start, unless the first of them is an old one with a timestamp in the future. */
+    private void seekToOwnStart(Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> first = new HashMap<>(consumer.endOffsets(partitions));
         consumer.offsetsForTimes(partitions.stream().collect(Collectors.toMap(id -> id, id -> startedAtMillis)))
                 .forEach((id, recent) -> {

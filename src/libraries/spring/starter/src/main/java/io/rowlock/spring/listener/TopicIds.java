@@ -47,10 +47,15 @@ final class TopicIds implements AutoCloseable {
 
     TopicIds(Consumer<?, ?> consumer, Map<String, Object> consumerSettings) {
         this.consumer = consumer;
-        this.settings = new HashMap<>(consumerSettings);
+        this.settings = adminSettings(consumerSettings);
+    }
+
+    static Map<String, Object> adminSettings(Map<String, Object> consumerSettings) {
+        Map<String, Object> settings = new HashMap<>(consumerSettings);
         settings.remove(AdminClientConfig.CLIENT_ID_CONFIG);
         settings.remove(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG);
         settings.putIfAbsent(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);
+        return settings;
     }
 
     /** Returns the id that the last refresh of the partition has found. */

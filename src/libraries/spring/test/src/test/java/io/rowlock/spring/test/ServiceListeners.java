@@ -3,6 +3,7 @@ package io.rowlock.spring.test;
 import io.rowlock.spring.OutboxTemplate;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -11,14 +12,17 @@ class ServiceListeners {
     static final Set<String> SERVED = ConcurrentHashMap.newKeySet();
 
     private final Service service;
+    private final Consumer<String> writer;
 
     ServiceListeners(Service service) {
         this.service = service;
+        this.writer = service::write;
     }
 
+    /** The start cannot see where a call through the JDK's interface leads. */
     @KafkaListener(id = "writes", topics = "writes", groupId = "services")
     public void writes(String value) {
-        service.write(value);
+        writer.accept(value);
     }
 
     @KafkaListener(id = "reads", topics = "reads", groupId = "services")
