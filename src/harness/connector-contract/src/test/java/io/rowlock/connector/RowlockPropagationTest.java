@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.embedded.EmbeddedBroker;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.common.header.Header;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the contract on this connector. */
 class RowlockPropagationTest extends PropagationContract {
@@ -30,6 +35,77 @@ class RowlockPropagationTest extends PropagationContract {
             assertThat(application.isAlive()).isTrue();
             assertThat(topics.read("to", 1).get(0).key())
                     .isEqualTo(ByteBuffer.allocate(Integer.BYTES).putInt(key).array());
+        }
+    }
+
+    /** The incoming key is the integer 7. The expected key is in hex. */
+    @ParameterizedTest
+    @CsvSource({
+        ",,, 00000007",
+        "Integer,,, 00000007",
+        "Integer, Integer,, 00000007",
+        ", Integer,, 00000007",
+        "Integer, String,, 37",
+        "Integer, Long,,",
+        ",, key=A, 41",
+        ",, propagate-record-key=false,"
+    })
+    void aResultKeepsTheKeyIfItsChannelCanWriteIt(
+            @Nullable String reader,
+            @Nullable String writer,
+            @Nullable String attribute,
+            @Nullable String expected,
+            EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.writeKeyed("from", 7, "text");
+        Map<String, String> config = attribute == null ? config(broker) : config(broker, attribute.split("=", -1));
+        String serdes = "org.apache.kafka.common.serialization.";
+        if (reader != null) {
+            config.put("mp.messaging.incoming.in.key.deserializer", serdes + reader + "Deserializer");
+        }
+        if (writer != null) {
+            config.put("mp.messaging.outgoing.out.key.serializer", serdes + writer + "Serializer");
+        }
+        try (Application application = Application.start(config, Processor.class)) {
+            assertThat(topics.read("to", 1).get(0).key())
+                    .isEqualTo(expected == null ? null : HexFormat.of().parseHex(expected));
+            assertThat(application.isAlive()).isTrue();
+        }
+    }
+
+    /** Says that its results have no key. */
+    @ApplicationScoped
+    static class Keyless {
+        @Incoming("in")
+        @Outgoing("out")
+        Record<String, String> process(String value) {
+            return Record.of(null, value);
+        }
+    }
+
+    @Test
+    void aRecordWithoutAKeyGetsNone(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.write("from", "text");
+        try (Application application = Application.start(config(broker), Keyless.class)) {
+            assertThat(topics.read("to", 1).get(0).key()).isNull();
+            assertThat(application.isAlive()).isTrue();
+        }
+    }
+
+    @Test
+    void aForwardedRecordHasOneTraceContext(EmbeddedBroker broker) {
+        Topics topics = new Topics(broker);
+        topics.writeWithHeaders(
+                "from",
+                "text",
+                Map.of("traceparent", "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-01", "tracestate", "a=b"));
+        try (Application application = Application.start(
+                config(broker, "propagate-headers", "traceparent,tracestate"), Processor.class, Telemetry.class)) {
+            ConsumerRecord<byte[], byte[]> record = topics.read("to", 1).get(0);
+            assertThat(record.headers()).map(Header::key).containsExactlyInAnyOrder("traceparent", "tracestate");
+            assertThat(Topics.header(record, "traceparent")).doesNotContain("b7ad6b7169203331");
+            assertThat(application.isAlive()).isTrue();
         }
     }
 

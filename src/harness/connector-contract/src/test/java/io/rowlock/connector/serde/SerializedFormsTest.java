@@ -114,9 +114,9 @@ class SerializedFormsTest {
         assertThat(encoder.encode("topic", List.of(), new byte[] {-1}))
                 .asString()
                 .isEqualTo("\"/w==\"");
-        assertThat(encoder.encode("topic", List.of(), null)).asString().isEqualTo("null");
-        Encoder tombstones = Encoder.json(json, Map.of("json.serialize.null-as-null", "true"));
-        assertThat(tombstones.encode("topic", List.of(), null)).isNull();
+        assertThat(encoder.encode("topic", List.of(), null)).isNull();
+        Encoder text = Encoder.json(json, Map.of("json.serialize.null-as-null", "false"));
+        assertThat(text.encode("topic", List.of(), null)).asString().isEqualTo("null");
     }
 
     @Test

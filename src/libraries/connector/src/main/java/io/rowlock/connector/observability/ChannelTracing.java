@@ -72,14 +72,18 @@ public final class ChannelTracing {
                 span(record.topic(), "publish", SpanKind.PRODUCER, parent).startSpan());
     }
 
-    /** Returns the record with headers that carry the trace context. */
+    /** Returns the record with headers that carry the trace context, in place of any that it had. */
     public OutgoingRecord withTraceHeaders(OutgoingRecord record, Context context) {
         if (!Span.fromContext(context).getSpanContext().isValid()) {
             return record;
         }
         List<RecordHeader> headers = new ArrayList<>(record.headers());
-        propagator.inject(
-                context, headers, (all, name, value) -> headers.add(new RecordHeader(name, value.getBytes(UTF_8))));
+        // A forwarded record has the context of its first producer, which a consumer could take for this one.
+        headers.removeIf(header -> header.name().equalsIgnoreCase("tracestate"));
+        propagator.inject(context, headers, (all, name, value) -> {
+            headers.removeIf(header -> header.name().equalsIgnoreCase(name));
+            headers.add(new RecordHeader(name, value.getBytes(UTF_8)));
+        });
         return new OutgoingRecord(
                 record.topic(), record.partition(), record.timestampMillis(), record.key(), record.value(), headers);
     }

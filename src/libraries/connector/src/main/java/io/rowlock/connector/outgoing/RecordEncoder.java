@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
 final class RecordEncoder {
 
     private final String topic;
-    private final @Nullable String key;
+
     private final int partition;
-    private final boolean propagatesKey;
+    private final KeyPropagation propagation;
     private final Set<String> propagatedHeaders;
     private final BinaryCloudEvents events;
     private final SerdeWorker worker;
@@ -74,9 +74,9 @@ final class RecordEncoder {
         this.partitioning = partitioning;
         this.worker = worker;
         topic = config.getTopic().orElseGet(config::getChannel);
-        key = config.getKey().orElse(null);
+
         partition = config.getPartition();
-        propagatesKey = config.getPropagateRecordKey();
+        propagation = new KeyPropagation(config, attributes);
         propagatedHeaders = Arrays.stream(config.getPropagateHeaders().split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
@@ -158,9 +158,23 @@ final class RecordEncoder {
             headers.addAll(eventHeaders);
         }
         // As in Kafka's producer, the key comes first, and both serializers see and may change the headers.
-        Object recordKey = key(overrides, payload, event, source);
-        byte[] keyBytes =
-                recordKey instanceof IncomingRecord unread ? unread.key() : keys.encode(target, headers, recordKey);
+        Object recordKey = ownKey(overrides, payload, event);
+        boolean isDerived = recordKey == null && !(payload instanceof Record<?, ?>);
+        if (isDerived) {
+            recordKey = propagation.keyFor(source, consumedBy(message));
+        }
+        byte[] keyBytes;
+        try {
+            keyBytes =
+                    recordKey instanceof IncomingRecord unread ? unread.key() : keys.encode(target, headers, recordKey);
+        } catch (RuntimeException e) {
+            boolean isOtherType = e instanceof ClassCastException || e.getCause() instanceof ClassCastException;
+            if (!isOtherType || !isDerived || propagation.isExplicit() || source == null) {
+                throw e;
+            }
+            recordKey = propagation.omit(e.toString());
+            keyBytes = null;
+        }
         Object recordValue = payload instanceof Record<?, ?> pair ? pair.value() : payload;
         byte[] value = values.encode(target, headers, recordValue);
         if (isStructured) {
@@ -177,9 +191,11 @@ final class RecordEncoder {
         if (partitioning == null) {
             return record;
         }
-        // Without a deserializer, the upstream key is text, as in the message's metadata.
-        return partitioning.apply(
-                record, recordKey instanceof IncomingRecord ? text(keyBytes) : recordKey, recordValue);
+        if (recordKey instanceof IncomingRecord && source != null) {
+            // Without a deserializer, the upstream key is text, as in the message's metadata.
+            recordKey = source.key() instanceof IncomingRecord ? text(keyBytes) : source.key();
+        }
+        return partitioning.apply(record, recordKey, recordValue);
     }
 
     private static @Nullable String text(byte @Nullable [] bytes) {
@@ -201,21 +217,17 @@ final class RecordEncoder {
         return isElsewhere ? null : source;
     }
 
-    private @Nullable Object key(
+    private static @Nullable Object ownKey(
             @Nullable OutgoingKafkaRecordMetadata<?> overrides,
             @Nullable Object payload,
-            @Nullable OutgoingCloudEventMetadata<?> event,
-            @Nullable UpstreamRecord source) {
+            @Nullable OutgoingCloudEventMetadata<?> event) {
         if (overrides != null && overrides.getKey() != null) {
             return overrides.getKey();
         }
         if (payload instanceof Record<?, ?> pair) {
             return pair.key();
         }
-        if (event != null && event.getExtension(BinaryCloudEvents.KEY).isPresent()) {
-            return event.getExtension(BinaryCloudEvents.KEY).get();
-        }
-        return propagatesKey && source != null ? source.key() : key;
+        return event == null ? null : event.getExtension(BinaryCloudEvents.KEY).orElse(null);
     }
 
     private List<RecordHeader> headers(
@@ -230,6 +242,13 @@ final class RecordEncoder {
             headers.addAll(overrides.getHeaders());
         }
         return headers;
+    }
+
+    /** Returns null unless this connector has read the record from which a message derives. */
+    private static @Nullable IncomingRecord consumedBy(Message<?> message) {
+        IncomingKafkaRecordMetadata<?, ?> source =
+                message.getMetadata(IncomingKafkaRecordMetadata.class).orElse(null);
+        return source == null ? null : ApiAccess.get().recordOf(source);
     }
 
     /** Returns null for a message that derives from no record. */

@@ -2,6 +2,7 @@ package io.rowlock.connector.serde;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.rowlock.connector.SerializationException;
 import io.rowlock.connector.support.ApiAccess;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -139,6 +140,16 @@ public record BasicFormat<T>(String name, Class<T> type, Function<T, byte[]> wri
                             null);
         }
         return writer.apply(type.cast(value));
+    }
+
+    /** Whether the bytes are a value in this format. */
+    public boolean reads(byte[] bytes) {
+        try {
+            read(bytes);
+            return true;
+        } catch (SerializationException otherFormat) {
+            return false;
+        }
     }
 
     T read(byte[] bytes) {

@@ -3,6 +3,7 @@ package io.rowlock.connector.serde;
 import io.rowlock.client.RecordHeader;
 import io.rowlock.connector.Serializer;
 import io.rowlock.connector.compat.ForeignTypes;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ public interface Encoder {
     /** Quarkus' Jackson serializer. It is built in, because its library leaves with {@code quarkus-messaging-kafka}. */
     String OBJECT_MAPPER = "io.quarkus.kafka.client.serialization.ObjectMapperSerializer";
 
-    /** Makes Quarkus' JSON serializers write null as a tombstone, and not as the text {@code null}. */
+    /** Whether JSON serializers write null as a tombstone, which is the default, or as the text {@code null}. */
     String NULL_AS_NULL = "json.serialize.null-as-null";
 
     /**
@@ -29,7 +30,7 @@ public interface Encoder {
 
     /** The serializer {@link #JSON}, and the built-in form of {@link #OBJECT_MAPPER}. */
     static Encoder json(ChannelJson json, Map<String, String> attributes) {
-        boolean keepsNull = Boolean.parseBoolean(attributes.get(NULL_AS_NULL));
+        boolean keepsNull = Boolean.parseBoolean(attributes.getOrDefault(NULL_AS_NULL, "true"));
         return (topic, headers, value) -> value == null && keepsNull ? null : json.write(value);
     }
 
@@ -62,7 +63,10 @@ public interface Encoder {
             return (topic, headers, value) ->
                     value == null ? null : ((Serializer<Object>) serializer).serialize(topic, value);
         }
-        Encoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaSerdes.encoder(instance, isKey, attributes) : null;
+        // Quarkus' own JSON serializers have the other default.
+        Map<String, String> settings = new HashMap<>(attributes);
+        settings.putIfAbsent(NULL_AS_NULL, "true");
+        Encoder kafkas = ForeignTypes.HAS_KAFKA ? KafkaSerdes.encoder(instance, isKey, settings) : null;
         if (kafkas == null) {
             throw UserClasses.wrongType(instance, "Serializer");
         }
