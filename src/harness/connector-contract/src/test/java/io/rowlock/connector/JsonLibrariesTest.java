@@ -90,18 +90,23 @@ class JsonLibrariesTest {
     }
 
     @Test
-    void aChannelKeepsJacksonAndNamesTheAnnotationsThatItIgnores(EmbeddedBroker broker) {
+    void aChannelThatChoosesJacksonNamesTheAnnotationsThatItIgnores(EmbeddedBroker broker) {
         String stock = "{\"unitCount\":1,\"items\":[{\"units\":7,\"secret\":\"hidden\"}]}";
         try (LoggedWarnings warnings = new LoggedWarnings("io.rowlock.connector.cdi.JsonCheck")) {
-            assertThat(copy(broker, "", stock, Stocks.class)).isEqualTo(stock);
+            assertThat(copy(broker, "jackson", stock, Stocks.class)).isEqualTo(stock);
             assertThat(warnings.messages())
                     .hasSize(2)
                     .allSatisfy(warning -> assertThat(warning)
-                            .contains(
-                                    "@JsonbProperty in " + Item.class.getName(),
-                                    "@JsonbTransient",
-                                    "json-library=jsonb"));
+                            .contains("@JsonbProperty in " + Item.class.getName(), "@JsonbTransient"));
         }
+    }
+
+    @Test
+    void annotationsOfTheOtherLibraryFailTheStartOfAChannelThatChoosesNone(EmbeddedBroker broker) {
+        assertThatThrownBy(() -> copy(broker, "", "{}", Stocks.class))
+                .hasStackTraceContaining("@JsonbTransient in " + Item.class.getName())
+                .hasStackTraceContaining("set mp.messaging.incoming.in.json-library=jsonb")
+                .hasStackTraceContaining("set mp.messaging.incoming.in.json-library=jackson");
     }
 
     @Test

@@ -95,7 +95,8 @@ class JakartaFeaturesTest {
     void wildFly() throws Exception {
         int webPort = FreePorts.take();
         War stocks = new War("mapperwar", common() + incoming("stocks") + outgoing("stock-copies"));
-        server = RunningCommand.start(servers(webPort, features(), stocks).wildFly());
+        server = RunningCommand.start(
+                servers(webPort, features("jackson"), stocks).wildFly());
 
         assertThat(copy("stocks", "{\"unit_count\":7}", "stock-copies")).isEqualTo("{\"unit_count\":7}");
         assertThat(copy("items", ITEM, "item-copies"))
@@ -112,7 +113,7 @@ class JakartaFeaturesTest {
     void wildFlyRedeploys() throws Exception {
         int webPort = FreePorts.take();
         server = RunningCommand.start(
-                new MicroProfileServers(home, healthPort, webPort, node.postgres(), null, List.of(features()))
+                new MicroProfileServers(home, healthPort, webPort, node.postgres(), null, List.of(features("jackson")))
                         .wildFly());
 
         copy("items", ITEM, "item-copies");
@@ -125,7 +126,7 @@ class JakartaFeaturesTest {
     /** The application has no Jackson. */
     @Test
     void openLiberty() throws Exception {
-        server = RunningCommand.start(servers(0, features()).liberty());
+        server = RunningCommand.start(servers(0, features("")).liberty());
 
         assertIsJsonb(copy("items", ITEM, "item-copies"));
         subscribersComeAndGo(healthPort);
@@ -137,10 +138,12 @@ class JakartaFeaturesTest {
         return new MicroProfileServers(home, healthPort, webPort, node.postgres(), collector.url(), List.of(wars));
     }
 
-    private War features() {
+    /** @param library for the channels that do not choose JSON-B, or empty for the default */
+    private War features(String library) {
         return new War(
                 FEATURES,
-                common() + incoming("items", "jsonb-items", "news") + outgoing("item-copies", "jsonb-copies") + """
+                (library.isEmpty() ? "" : "mp.messaging.connector.rowlock.json-library=" + library + "\n") + common()
+                        + incoming("items", "jsonb-items", "news") + outgoing("item-copies", "jsonb-copies") + """
             mp.messaging.incoming.jsonb-items.json-library=jsonb
             mp.messaging.outgoing.jsonb-copies.json-library=jsonb
             mp.messaging.incoming.news.broadcast=true

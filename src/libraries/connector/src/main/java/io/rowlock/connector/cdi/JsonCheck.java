@@ -2,81 +2,111 @@ package io.rowlock.connector.cdi;
 
 import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.serde.ChannelJson;
 import io.rowlock.connector.serde.Decoder;
 import io.rowlock.connector.serde.Encoder;
+import io.rowlock.connector.serde.PayloadClasses;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.BeanManager;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.lang.reflect.WildcardType;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Warns of what the application says about its JSON, where a channel's library ignores it. */
+/**
+ * Compares what the application says about its JSON with the library of a channel. Throws {@link IllegalArgumentException} if the
+ * application may mean either library, and has chosen none.
+ */
 record JsonCheck(BeanManager beans) {
 
     private static final System.Logger LOG = System.getLogger(JsonCheck.class.getName());
-    private static final String JACKSON = "com.fasterxml.jackson.";
-    private static final String JSONB = "jakarta.json.bind.";
-    private static final int CLASSES_MAX = 200;
+
+    /** Open Liberty has only JSON-B, so any dependency that brings Jackson would change the format of an application's records. */
+    private static final boolean IS_LIBERTY = System.getProperty("wlp.install.dir") != null;
 
     void checkIncoming(String channel, Map<String, String> attributes, ChannelJson json) {
-        String deserializer = attributes.getOrDefault("value.deserializer", Decoder.JSON_PREFIX);
-        if (deserializer.strip().startsWith(Decoder.JSON_PREFIX)) {
-            check(channel, json, signatures -> signatures.consumedTypes(channel));
-        }
+        check(
+                "incoming",
+                TopicSelection.baseChannelName(channel),
+                json,
+                new ChannelSignatures(beans).consumedTypes(channel).stream(),
+                part -> attributes
+                        .getOrDefault(part + ".deserializer", Decoder.JSON_PREFIX)
+                        .strip()
+                        .startsWith(Decoder.JSON_PREFIX));
     }
 
     void checkOutgoing(String channel, Map<String, String> attributes, ChannelJson json) {
-        if (attributes.getOrDefault("value.serializer", Encoder.JSON).strip().equals(Encoder.JSON)) {
-            check(
+        ChannelSignatures signatures = new ChannelSignatures(beans);
+        check(
+                "outgoing",
+                channel,
+                json,
+                Stream.concat(
+                        signatures.injectedTypes(channel).stream(),
+                        signatures.outgoingMethods(channel).stream().map(Method::getGenericReturnType)),
+                part -> attributes
+                        .getOrDefault(part + ".serializer", Encoder.JSON)
+                        .strip()
+                        .equals(Encoder.JSON));
+    }
+
+    /** @param isJson tests {@code key} or {@code value} */
+    private void check(
+            String direction, String channel, ChannelJson json, Stream<Type> signatures, Predicate<String> isJson) {
+        List<Type> payloads = signatures
+                .flatMap(type -> jsonParts(type, isJson))
+                .filter(type -> !PayloadClasses.of(type).classes().isEmpty())
+                .toList();
+        if (payloads.isEmpty()) {
+            return;
+        }
+        json.requireProvider();
+        String prefix = "mp.messaging." + direction + "." + channel + ".";
+        payloads.stream()
+                .map(json::ignoredAnnotations)
+                .filter(Objects::nonNull)
+                .distinct()
+                .forEach(ignored -> {
+                    if (!json.isChosen()) {
+                        throw new IllegalArgumentException(
+                                "Channel " + channel + " " + ignored + ". " + json.choices(prefix));
+                    }
+                    LOG.log(System.Logger.Level.WARNING, "Channel {0} {1}", channel, ignored);
+                });
+        if (IS_LIBERTY && ForeignTypes.HAS_JACKSON && ForeignTypes.HAS_JSONB && !json.isChosen()) {
+            throw new IllegalArgumentException("Channel " + channel
+                    + " could use the server's JSON-B or the application's Jackson, which write different JSON. Set "
+                    + prefix + ChannelJson.ATTRIBUTE + "=" + ChannelJson.JSONB + " or " + prefix + ChannelJson.ATTRIBUTE
+                    + "=" + ChannelJson.JACKSON);
+        }
+        if (ForeignTypes.HAS_JSONB) {
+            checkResolvers(
                     channel,
-                    json,
-                    signatures -> Stream.concat(
-                                    signatures.injectedTypes(channel).stream(),
-                                    signatures.outgoingMethods(channel).stream().map(Method::getGenericReturnType))
-                            .toList());
+                    json.isJsonb() ? "jakarta.json.bind.Jsonb" : "com.fasterxml.jackson.databind.ObjectMapper");
         }
     }
 
-    private void check(String channel, ChannelJson json, Function<ChannelSignatures, List<Type>> types) {
-        if (!ForeignTypes.HAS_JSONB) {
-            return;
+    /** Returns the key and the value of a signature such as {@code Multi<Record<K, V>>}, as far as they are JSON. */
+    private static Stream<Type> jsonParts(Type type, Predicate<String> isJson) {
+        if (!(type instanceof ParameterizedType generic)
+                || !PayloadClasses.of(generic.getRawType()).classes().isEmpty()) {
+            return isJson.test("value") ? Stream.of(type) : Stream.empty();
         }
-        Set<Class<?>> classes = new LinkedHashSet<>();
-        types.apply(new ChannelSignatures(beans)).forEach(type -> collect(type, classes));
-        String used = json.isJsonb() ? JSONB : JACKSON;
-        String other = json.isJsonb() ? JACKSON : JSONB;
-        List<String> ignored = classes.stream()
-                .flatMap(type -> elements(type)
-                        .filter(element -> annotations(element, used).findAny().isEmpty())
-                        .flatMap(element -> annotations(element, other))
-                        .map(annotation -> "@" + annotation + " in " + type.getName()))
-                .distinct()
-                .toList();
-        if (!ignored.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0} uses {1}, which ignores {2}. To apply them, set {3}={4}. That may change the format of its records",
-                    channel,
-                    json.isJsonb() ? "JSON-B" : "Jackson",
-                    String.join(", ", ignored),
-                    ChannelJson.ATTRIBUTE,
-                    json.isJsonb() ? ChannelJson.JACKSON : ChannelJson.JSONB);
+        Type[] arguments = generic.getActualTypeArguments();
+        if (arguments.length == 2 && generic.getRawType().getTypeName().matches(".*(Record(s|Batch)?|KeyedMulti)")) {
+            return Stream.concat(
+                    isJson.test("key") ? Stream.of(arguments[0]) : Stream.empty(), jsonParts(arguments[1], isJson));
         }
-        checkResolvers(channel, json.isJsonb() ? JSONB + "Jsonb" : JACKSON + "databind.ObjectMapper");
+        return Arrays.stream(arguments).flatMap(each -> jsonParts(each, isJson));
     }
 
     /** JAX-RS takes its settings from a {@code ContextResolver}, which the connector does not call. */
@@ -92,40 +122,5 @@ record JsonCheck(BeanManager beans) {
                     channel,
                     mapper);
         }
-    }
-
-    /** Adds the classes of which a payload consists. */
-    private static void collect(@Nullable Type type, Set<Class<?>> classes) {
-        if (type instanceof ParameterizedType generic) {
-            collect(generic.getRawType(), classes);
-            Arrays.stream(generic.getActualTypeArguments()).forEach(each -> collect(each, classes));
-        } else if (type instanceof WildcardType wildcard) {
-            collect(wildcard.getUpperBounds()[0], classes);
-        } else if (type instanceof Class<?> simple) {
-            if (simple.isArray()) {
-                collect(simple.getComponentType(), classes);
-            } else if (simple.getClassLoader() != null && classes.size() < CLASSES_MAX && classes.add(simple)) {
-                collect(simple.getGenericSuperclass(), classes);
-                ChannelSignatures.members(simple::getDeclaredFields)
-                        .filter(field -> !Modifier.isStatic(field.getModifiers()))
-                        .forEach(field -> collect(field.getGenericType(), classes));
-            }
-        }
-    }
-
-    private static Stream<AnnotatedElement> elements(Class<?> type) {
-        return Stream.<Stream<? extends AnnotatedElement>>of(
-                        Stream.of(type),
-                        ChannelSignatures.members(type::getDeclaredFields),
-                        ChannelSignatures.members(type::getDeclaredMethods),
-                        ChannelSignatures.members(type::getDeclaredConstructors))
-                .flatMap(each -> each);
-    }
-
-    private static Stream<String> annotations(AnnotatedElement element, String packagePrefix) {
-        return Arrays.stream(element.getAnnotations())
-                .map(Annotation::annotationType)
-                .filter(type -> type.getName().startsWith(packagePrefix))
-                .map(Class::getSimpleName);
     }
 }

@@ -6,8 +6,12 @@ import io.rowlock.connector.support.ApiAccess;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The JSON of one channel, through the library that {@value #ATTRIBUTE} selects. Thread-safe. */
@@ -17,13 +21,19 @@ public final class ChannelJson {
     public static final String JACKSON = "jackson";
     public static final String JSONB = "jsonb";
 
+    private static final String JSONB_DEPENDENCY = "io.quarkus:quarkus-jsonb in Quarkus, or else org.eclipse:yasson";
+
     /** Finds the application's bean of a type. */
     public interface Beans {
         Optional<?> find(Class<?> type);
     }
 
     private final boolean isJsonb;
+    private final boolean isChosen;
     private final Beans beans;
+
+    /** The classes of written values that have no ignored annotation. */
+    private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
     /** Created on first use, because both libraries are optional, and a server creates channels before the application has started. */
     private volatile @Nullable JsonLibrary library;
@@ -32,6 +42,7 @@ public final class ChannelJson {
     public ChannelJson(Map<String, String> attributes, Beans beans) {
         this.beans = beans;
         String name = attributes.get(ATTRIBUTE);
+        isChosen = name != null && !name.isBlank();
         isJsonb = switch (name == null ? "" : name.strip()) {
             case "" -> !ForeignTypes.HAS_JACKSON && ForeignTypes.HAS_JSONB;
             case JACKSON -> {
@@ -39,10 +50,7 @@ public final class ChannelJson {
                 yield false;
             }
             case JSONB -> {
-                require(
-                        ForeignTypes.HAS_JSONB,
-                        "JSON-B",
-                        "io.quarkus:quarkus-jsonb in Quarkus, or else org.eclipse:yasson");
+                require(ForeignTypes.HAS_JSONB, "JSON-B", JSONB_DEPENDENCY);
                 yield true;
             }
             default -> throw new IllegalArgumentException(ATTRIBUTE + " must be jackson or jsonb, not " + name);
@@ -58,6 +66,50 @@ public final class ChannelJson {
 
     public boolean isJsonb() {
         return isJsonb;
+    }
+
+    /** Whether the application has set {@value #ATTRIBUTE}. */
+    public boolean isChosen() {
+        return isChosen;
+    }
+
+    /** Says which annotations of a payload the channel's library ignores, or returns null. */
+    public @Nullable String ignoredAnnotations(Type payload) {
+        List<String> ignored = JsonAnnotations.ignoredIn(payload, isJsonb);
+        return ignored.isEmpty()
+                ? null
+                : "uses " + (isJsonb ? "JSON-B" : "Jackson") + ", which ignores " + String.join(", ", ignored);
+    }
+
+    /** Names the line for each intent, if a payload has annotations of the other library. */
+    public String choices(String prefix) {
+        return "To apply them, set " + prefix + ATTRIBUTE + "=" + (isJsonb ? JACKSON : JSONB) + ". To ignore them, set "
+                + prefix + ATTRIBUTE + "=" + (isJsonb ? JSONB : JACKSON);
+    }
+
+    /** @throws IllegalArgumentException if the channel uses JSON-B, and the application has only its API */
+    public void requireProvider() {
+        if (ForeignTypes.HAS_JSONB && isJsonb) {
+            require(JsonbLibrary.hasProvider(), "a provider of JSON-B", JSONB_DEPENDENCY);
+        }
+    }
+
+    /** The start checks only the declared types, so a subclass or a payload declared as {@code Object} is checked here. */
+    private void checkAnnotations(@Nullable Object value) {
+        if (isChosen || value == null) {
+            return;
+        }
+        if (value instanceof Collection<?> elements) {
+            elements.forEach(this::checkAnnotations);
+        } else if (value instanceof Map<?, ?> map) {
+            map.values().forEach(this::checkAnnotations);
+        } else if (!checked.contains(value.getClass())) {
+            String ignored = ignoredAnnotations(value.getClass());
+            if (ignored != null) {
+                throw ApiAccess.get().serializationException("The channel " + ignored + ". " + choices(""), null);
+            }
+            checked.add(value.getClass());
+        }
     }
 
     private JsonLibrary library() {
@@ -80,7 +132,11 @@ public final class ChannelJson {
      * @throws SerializationException if the value cannot be written
      */
     byte[] writeByType(Object value) {
-        return BasicFormat.forValue(value) != null || matchesVertx() ? DefaultSerde.write(value) : write(value);
+        if (BasicFormat.forValue(value) == null && !matchesVertx()) {
+            return write(value);
+        }
+        checkAnnotations(value);
+        return DefaultSerde.write(value);
     }
 
     /**
@@ -99,6 +155,7 @@ public final class ChannelJson {
 
     /** @throws SerializationException if the value cannot be written as JSON */
     byte[] write(@Nullable Object value) {
+        checkAnnotations(value);
         try {
             return library().write(value);
         } catch (IOException | RuntimeException e) {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.json.bind.Jsonb;
 import jakarta.json.bind.JsonbBuilder;
+import jakarta.json.bind.JsonbException;
+import jakarta.json.bind.spi.JsonbProvider;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
@@ -14,6 +16,15 @@ record JsonbLibrary(Jsonb jsonb) implements JsonLibrary {
 
     static JsonLibrary of(ChannelJson.Beans beans) {
         return new JsonbLibrary(beans.find(Jsonb.class).map(Jsonb.class::cast).orElseGet(JsonbBuilder::create));
+    }
+
+    static boolean hasProvider() {
+        try {
+            JsonbProvider.provider();
+            return true;
+        } catch (JsonbException missing) {
+            return false;
+        }
     }
 
     @Override
