@@ -61,14 +61,12 @@ public class RowlockProcessor {
         return AdditionalBeanBuildItem.unremovableOf(CompanionProducer.class);
     }
 
-    /** New groups read the records that were sent before they joined. Short intervals speed up rebalances and waits for a group. */
+    /** Short intervals speed up rebalances and waits for a group. Nothing that could change a result differs from production. */
     @BuildStep
     void devAndTestDefaults(LaunchModeBuildItem launch, BuildProducer<RunTimeConfigurationDefaultBuildItem> defaults) {
         if (!launch.getLaunchMode().isDevOrTest()) {
             return;
         }
-        // Every other source of an attribute takes precedence over kafka.*.
-        defaults.produce(new RunTimeConfigurationDefaultBuildItem("kafka.auto.offset.reset", "earliest"));
         // These are for the connector only, because Kafka's clients reject a heartbeat interval with some protocols.
         for (String interval : List.of("auto.commit.interval.ms", "heartbeat.interval.ms")) {
             if (ConfigProvider.getConfig().getConfigValue("kafka." + interval).getRawValue() == null) {

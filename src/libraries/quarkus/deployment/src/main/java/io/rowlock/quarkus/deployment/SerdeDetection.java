@@ -55,7 +55,9 @@ final class SerdeDetection {
             detection.setDefault("batch", "true");
         }
         if (usages.stream().anyMatch(ChannelUsage::isTransactional)) {
-            detection.setDefault("transactional.id", "${quarkus.application.name}-" + channel.name());
+            // Instances with the same id would fence each other, and several can run on one host.
+            detection.setDefault(
+                    "transactional.id", "${quarkus.application.name}-" + channel.name() + "-${quarkus.uuid}");
         }
         return detection.attributes;
     }

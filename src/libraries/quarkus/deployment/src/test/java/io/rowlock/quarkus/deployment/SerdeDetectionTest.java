@@ -102,7 +102,7 @@ class SerdeDetectionTest {
     @ParameterizedTest
     @CsvSource({
         "emitter, false, key.serializer=UUIDSerializer value.serializer=SkuSerializer",
-        "atomic, false, transactional.id=${quarkus.application.name}-atomic value.serializer=StringSerializer",
+        "atomic, false, transactional.id=${quarkus.application.name}-atomic-${quarkus.uuid} value.serializer=StringSerializer",
         "stream, true, value.deserializer=JsonObjectDeserializer",
         "request, false, reply.value.deserializer=DoubleDeserializer value.serializer=BufferSerializer",
         "primitive, true, value.deserializer=LongDeserializer",

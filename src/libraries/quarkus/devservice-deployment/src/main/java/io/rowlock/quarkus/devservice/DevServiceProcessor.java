@@ -32,7 +32,7 @@ public class DevServiceProcessor {
 
     private static final Logger LOG = Logger.getLogger(DevServiceProcessor.class);
     private static final String BOOTSTRAP_SERVERS = "kafka.bootstrap.servers";
-    private static final String OFFSET_RESET = "kafka.auto.offset.reset";
+
     private static final String REGISTRY_URL = "kafka.schema.registry.url";
     private static final String APICURIO_URL = "kafka.apicurio.registry.url";
 
@@ -65,8 +65,6 @@ public class DevServiceProcessor {
                 .feature("rowlock")
                 .serviceName(config.serviceName())
                 .serviceConfig(config)
-                // An integration test passes these as system properties, which would override the application's value.
-                .config(isSet(all, OFFSET_RESET) ? Map.of() : Map.of(OFFSET_RESET, "earliest"))
                 .startable(() -> new BrokerService(options, directory).stoppingAtExit())
                 .postStartHook(BrokerService::logStart)
                 .configProvider(addresses)
@@ -91,7 +89,6 @@ public class DevServiceProcessor {
         for (String property : registryProperties()) {
             defaults.produce(new RunTimeConfigurationDefaultBuildItem(property, registryUrl(service, property)));
         }
-        defaults.produce(new RunTimeConfigurationDefaultBuildItem(OFFSET_RESET, "earliest"));
     }
 
     /** Apicurio's serdes add the path of their API by themselves only from version 3.1.3. */

@@ -28,6 +28,7 @@ class KafkaExtensionTest {
     static final QuarkusUnitTest APP = new QuarkusUnitTest()
             .withApplicationRoot(jar -> jar.addClass(Echo.class))
             .overrideConfigKey("mp.messaging.outgoing.out.topic", "in")
+            .overrideConfigKey("mp.messaging.incoming.in.auto.offset.reset", "earliest")
             .overrideConfigKey("quarkus.kafka.devservices.topic-partitions.in", "3")
             .setLogRecordPredicate(
                     record -> String.valueOf(record.getMessage()).matches("(?s).*(Docker|Dev Service).*"))
