@@ -61,6 +61,11 @@
       <artifactId>jakarta.transaction-api</artifactId>
       <scope>provided</scope>
     </dependency>
+    <dependency>
+      <groupId>jakarta.persistence</groupId>
+      <artifactId>jakarta.persistence-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- WildFly has it. A copy in the application would make WildFly's REST endpoints change from JSON-B to Jackson. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -54,6 +54,9 @@ class DevServiceTest {
     @Inject
     Pool pool;
 
+    @Inject
+    Counter.Increments increments;
+
     @Test
     void theResultOfAnExactlyOnceMethodReachesItsTopic() throws Throwable {
         companion.send("orders", "exception");
@@ -64,6 +67,21 @@ class DevServiceTest {
                 .containsExactly("exception", "b");
         assertThat(subscribeAndAwait(() -> Panache.withSession(() -> Entry.count("channel", "orders"))))
                 .isEqualTo(2);
+    }
+
+    @Test
+    void aReturnedEntityHasTheValuesOfItsRowAndADirectCallSendsNothing() throws Throwable {
+        run("INSERT INTO counter (name, version, total, updates) VALUES ('a', 0, 0, 0)");
+
+        assertThat(subscribeAndAwait(() -> increments.increment("a")).total).isEqualTo(1);
+        companion.send("increments", "a");
+
+        Counter sent = Objects.requireNonNull(companion
+                .within(Wait.TIMEOUT)
+                .awaitRecords("counters", 1, Counter.class)
+                .get(0)
+                .value());
+        assertThat(new int[] {sent.total, sent.version, sent.updates}).containsOnly(2);
     }
 
     @Test

@@ -124,6 +124,12 @@ public class Handlers {
         storeInCluster("keyed", value);
     }
 
+    @Incoming("resumed")
+    @Transactional
+    void resumed(String value) throws IOException {
+        store("resumed", value);
+    }
+
     private void store(String channel, String value) throws IOException {
         Entry.store(channel, value);
         failOnRequest(channel, value);

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the connector's exactly-once and outbox modes with the application in {@code src/harness/sql-app}. No relay serves its database,
@@ -83,12 +85,16 @@ class ExactlyOnceSqlTest {
                                 "delayed",
                                 "deadlines",
                                 "keyed",
+                                "resumed",
                                 "sums")
                         .stream()
                         .map(name -> new NewTopic(name, 4, (short) 1))
                         .toList())
                 .all());
         send("keyed", 0, "before the inbox");
+        send("resumed", 0, "processed", "waiting");
+        send("resumed", 1, "before the group");
+        reset("resumed", 0, 1);
         app = startApp();
     }
 
@@ -102,13 +108,14 @@ class ExactlyOnceSqlTest {
         }
     }
 
-    private RunningCommand startApp() {
+    private RunningCommand startApp(String... options) {
         List<String> command = new ArrayList<>(ShortLivedJvm.command("-Dkafka.bootstrap.servers=" + node.bootstrap()));
         Map.of("", own, "cluster.", cluster)
                 .forEach((name, database) -> command.addAll(List.of(
                         "-Dquarkus.datasource." + name + "jdbc.url=" + database.url(),
                         "-Dquarkus.datasource." + name + "username=" + database.user(),
                         "-Dquarkus.datasource." + name + "password=" + database.password())));
+        command.addAll(List.of(options));
         command.addAll(List.of("-jar", ProjectLayout.sqlAppJar().toString()));
         return RunningCommand.start(command);
     }
@@ -140,6 +147,32 @@ class ExactlyOnceSqlTest {
                 .containsExactly(
                         "notes without id 2100-01-01 00:00:00.000001 f", "notes with id 2100-01-01 00:00:00.000001 t");
         new OutboxDatabase(cluster, cluster).await(pending, "reminders by intake 2100-01-01 00:00:00.001 t");
+    }
+
+    @Test
+    void theInboxOfAGroupThatHasRunReplaysNoQuietPartition() {
+        new OutboxDatabase(own, own)
+                .await("SELECT next_offsets FROM rowlock.v_inboxes", "{\"0\": 1, \"1\": 1, \"2\": 0, \"3\": 0}");
+    }
+
+    @Test
+    @SafetyTier
+    void theApplicationWarnsThatNoNodeServesItsDatabase() {
+        await(
+                "both warnings",
+                () -> app.toString().contains("No node relays the outbox of channel receipts")
+                        && app.toString().contains("No node fills inbox resumed/resumed"));
+    }
+
+    /** The empty value unsets the attribute. */
+    @ParameterizedTest
+    @SafetyTier
+    @ValueSource(strings = {"mp.messaging.outgoing.reminders.outbox=", "mp.messaging.incoming.orders.exactly-once="})
+    void anApplicationThatDoesNotStateItsIntentDoesNotStart(String unset) {
+        try (RunningCommand rejected = startApp("-D" + unset)) {
+            Wait.until("the application exits", () -> !rejected.isAlive());
+            assertThat(rejected.toString()).contains(unset + "true", unset + "false");
+        }
     }
 
     @Test

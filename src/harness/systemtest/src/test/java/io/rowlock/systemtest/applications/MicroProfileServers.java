@@ -135,7 +135,9 @@ public record MicroProfileServers(
         RequiredTool.isThere(ImageJava.home().isPresent(), "Java 25", ImageJava.MISSING);
         Path classes = home.resolve("classes");
         wars.get(0).copyClassesTo(classes);
-        Files.delete(classes.resolve("io/rowlock/microprofileapp/Payments.class"));
+        for (String withJta : List.of("Payments", "Customers", "Customers$Signature")) {
+            Files.delete(classes.resolve("io/rowlock/microprofileapp/" + withJta + ".class"));
+        }
         List<String> command = new ArrayList<>(
                 List.of(ImageJava.home().orElseThrow().resolve("bin/java").toString()));
         command.addAll(JVM);

@@ -61,6 +61,15 @@ class MicroProfileServersTest {
         mp.messaging.outgoing.bookings.outbox=true
         mp.messaging.outgoing.audits.connector=rowlock
         mp.messaging.outgoing.audits.outbox=true
+            mp.messaging.incoming.names.connector=rowlock
+            mp.messaging.incoming.names.group.id=names
+            mp.messaging.incoming.names.exactly-once=true
+            mp.messaging.outgoing.customers.connector=rowlock
+            mp.messaging.outgoing.customers.outbox=true
+            mp.messaging.outgoing.late.connector=rowlock
+            mp.messaging.outgoing.late.outbox=true
+            mp.messaging.outgoing.receipts.outbox=false
+            mp.messaging.outgoing.echoes.outbox=false
         """;
     private static final List<String> BAD_ORDERS = List.of("not JSON", order("-1"));
 
@@ -118,6 +127,8 @@ class MicroProfileServersTest {
                                     "payments",
                                     "bookings",
                                     "audits",
+                                    "names",
+                                    "customers",
                                     "jobs",
                                     DEAD_JOBS,
                                     DEAD_ORDERS,
@@ -129,7 +140,8 @@ class MicroProfileServersTest {
         shop.own(
                 "CREATE TABLE payment (id text)",
                 "CREATE TABLE job (id text)",
-                "GRANT ALL ON payment, job TO shop_app");
+                "CREATE TABLE customer AS SELECT 1 AS id, 1 AS version, 0 AS updates, text '' AS name",
+                "GRANT ALL ON payment, job, customer TO shop_app");
         return new MicroProfileServers(
                 home.resolve("server"),
                 httpPort,
@@ -167,6 +179,7 @@ class MicroProfileServersTest {
         awaitHealth("ready", 200, "receipts");
         if (hasJta) {
             booksEachPaymentOnce();
+            publishesAnEntityAsItsRowAndRejectsALateSend();
             reportsAndSurvivesAnOutageOfTheDatabase();
         }
         reportsAFailedChannel();
@@ -220,6 +233,16 @@ class MicroProfileServersTest {
         assertThat(shop.query("SELECT id FROM payment")).containsExactlyInAnyOrderElementsOf(ids(0, 200));
         assertThat(shop.query("SELECT next_offset FROM rowlock.stored_position('payments', 'payments', 0)"))
                 .containsExactly("201");
+    }
+
+    private void publishesAnEntityAsItsRowAndRejectsALateSend() throws SQLException {
+        send("names", List.of("Ada"));
+        await("customers", List.of("{\"state\":\"Ada signed, version 2, updates 1\"}"));
+        assertThat(shop.query("SELECT concat_ws(' ', name, version, updates) FROM customer"))
+                .containsExactly("Ada signed 2 1");
+        Wait.until(
+                "the send after the commit is rejected",
+                () -> runs.element().toString().contains("The late send is rejected: Channel late"));
     }
 
     private void reportsAndSurvivesAnOutageOfTheDatabase() {

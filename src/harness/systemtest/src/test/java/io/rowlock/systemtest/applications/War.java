@@ -32,6 +32,10 @@ public record War(String name, String properties) {
         } else {
             copyClassesTo(classes);
             copy(BUILD.resolve("libs"), directory.resolve("WEB-INF/lib"));
+            Path unit = classes.resolve("io/rowlock/" + name + "/persistence.xml");
+            if (Files.exists(unit)) {
+                Files.move(unit, classes.resolve("META-INF/persistence.xml"));
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.Receivers;
 import io.rowlock.connector.config.ResolvedConfig;
 import io.rowlock.connector.config.SharedGroupCheck;
+import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.converter.EarlyConversion;
 import io.rowlock.connector.inbox.InboxChannel;
 import io.rowlock.connector.incoming.Broadcast;
@@ -23,10 +24,13 @@ import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.IncomingChannel;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.outgoing.OutboxChannel;
+import io.rowlock.connector.outgoing.OutboxInterceptor;
 import io.rowlock.connector.outgoing.OutgoingChannel;
 import io.rowlock.connector.queue.QueueChannel;
 import io.rowlock.connector.sql.ExactlyOnce;
+import io.rowlock.connector.sql.OutboxDatabases;
 import io.rowlock.connector.sql.ReactiveDatabase;
+import io.rowlock.connector.sql.SqlIntents;
 import io.rowlock.connector.sql.SqlMethods;
 import io.rowlock.connector.sql.SqlModes;
 import io.rowlock.connector.sql.SqlRuntime;
@@ -84,6 +88,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
     private final SqlMethods sqlMethods = new SqlMethods();
     private final EarlyAcks earlyAcks = new EarlyAcks();
     private final SharedGroupCheck sharedGroups = new SharedGroupCheck();
+    private final SqlIntents intents = new SqlIntents();
     private final AtomicBoolean hasClosedIncoming = new AtomicBoolean();
 
     @Inject
@@ -122,6 +127,12 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                 IncomingChannel.configuredGroup(settings).isPresent());
         boolean addsSmallRyeMetadata = migration.addsSmallRyeMetadata(settings.getChannel());
         GroupAttributes group = new GroupAttributes(resolved.attributes());
+        String name = TopicSelection.baseChannelName(settings.getChannel());
+        if (exactlyOnce != null) {
+            intents.addExactlyOnce(name);
+        } else if (!group.isQueue() && (sql.feedsOutbox(name) || sql.emitsToOutbox(name))) {
+            SqlIntents.checkFeeding(name, resolved.attributes());
+        }
         Inbound channel;
         if (exactlyOnce != null && group.isInbox()) {
             channel = new InboxChannel(
@@ -152,7 +163,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         }
         incoming.add(channel);
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())
-                ? channel.messages().invoke(SqlMethods::bind)
+                ? channel.messages().invoke(sqlMethods.binder(name, settings.getBroadcast()))
                 : channel.messages();
         messages = EarlyConversion.apply(messages, settings.getChannel(), beanManager);
         if (!settings.getBroadcast()) {
@@ -173,12 +184,19 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         new MigrationCheck(beanManager).checkOutgoing(settings.getChannel());
         new JsonCheck(beanManager)
                 .checkOutgoing(settings.getChannel(), resolved.attributes(), beans.json(resolved.attributes()));
+        intents.addOutgoing(settings.getChannel(), resolved.attributes());
         GuaranteeLog.outgoing(settings);
         if (settings.getOutbox()) {
-            OutboxChannel outbox =
-                    new OutboxChannel(sqlModes().outbox(settings), settings, resolved.attributes(), telemetry(), beans);
+            OutboxDatabases databases = sqlModes().outbox(settings);
+            OutboxChannel outbox = new OutboxChannel(
+                    databases,
+                    settings,
+                    resolved.attributes(),
+                    telemetry(),
+                    beans,
+                    OutboxInterceptor.of(settings.getChannel(), beanManager));
             outboxes.add(outbox);
-            sqlMethods.addOutbox(settings.getChannel(), outbox::write);
+            sqlMethods.addOutbox(settings.getChannel(), outbox::write, databases);
             sqlMethods.reactive().addOutbox(settings.getChannel(), outbox::send);
             return StrictStreams.subscriber(outbox.subscriber());
         }
@@ -269,6 +287,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
         HealthReportBuilder report = HealthReport.builder();
         incoming.forEach(channel -> what.accept(channel.health(), report));
         outgoing.forEach(channel -> what.accept(channel.health(), report));
+        outboxes.forEach(channel -> what.accept(channel.health(), report));
         return report.build();
     }
 

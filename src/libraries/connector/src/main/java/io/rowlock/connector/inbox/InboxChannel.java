@@ -10,6 +10,8 @@ import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.MessageFactory;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.observability.ClientMeters;
+import io.rowlock.connector.observability.DatabaseWatch;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.sql.Database;
@@ -21,6 +23,7 @@ import io.rowlock.positions.Inbox;
 import io.rowlock.positions.InboxRecord;
 import io.rowlock.positions.JvmExit;
 import io.rowlock.positions.Positions;
+import io.rowlock.positions.RelayWatch;
 import io.rowlock.positions.SqlFailures;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -29,9 +32,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +53,9 @@ public final class InboxChannel implements Inbound {
     /** About 6 s of backoff. */
     private static final int FAILURES_UNTIL_STALL = 6;
 
+    private static final long UNFILLED_PAUSE_MILLIS = 2_000;
+    private static final int CAUSES_MAX = 100;
+
     private final String name;
     private final Duration grace;
     private final InboxSetup setup;
@@ -59,12 +67,17 @@ public final class InboxChannel implements Inbound {
     private final MessageFactory factory;
     private final ChannelHealth health;
     private final ChannelMetrics metrics;
+    private final DatabaseWatch watch;
 
     /** Completes when the database has the outcome of the last message. */
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
     private volatile long distrustedUntilNanos = System.nanoTime();
     private volatile boolean isClosed;
+
+    /** Why no node has filled the inbox yet, as the database reports it. */
+    private volatile @Nullable String obstacle;
+
     private boolean isOpen;
     private @Nullable InboxClaim lastClaim;
     private int failures;
@@ -92,6 +105,12 @@ public final class InboxChannel implements Inbound {
         health = new ChannelHealth(config, client);
         health.stall("has not opened its inbox yet");
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        watch = new DatabaseWatch(
+                RelayWatch.ofInbox(setup.inbox(), new SystemClock()::monotonicNanos),
+                database,
+                metrics,
+                ClientMeters.of("consumer", config));
+        health.warnings(() -> Optional.ofNullable(watch.problem()).orElse(obstacle));
     }
 
     @Override
@@ -101,7 +120,16 @@ public final class InboxChannel implements Inbound {
                 .uni(this::poll)
                 .indefinitely()
                 .filter(Optional::isPresent)
-                .<Message<?>>map(Optional::orElseThrow);
+                .<Message<?>>map(Optional::orElseThrow)
+                .onFailure()
+                .invoke(this::fail)
+                .onCancellation()
+                .invoke(() -> {
+                    if (!isClosed) {
+                        health.markFailed(
+                                new IllegalStateException("The application no longer takes the channel's messages"));
+                    }
+                });
     }
 
     private Uni<Optional<Message<?>>> poll() {
@@ -109,6 +137,7 @@ public final class InboxChannel implements Inbound {
                 .completionStage(settled.copy())
                 .chain(this::reserve)
                 .chain(found -> {
+                    obstacle = null;
                     // A reservation proves nothing while every take fails.
                     if (System.nanoTime() - distrustedUntilNanos >= 0) {
                         failures = 0;
@@ -146,7 +175,14 @@ public final class InboxChannel implements Inbound {
                 .handle((acked, nacked) -> {
                     metrics.processingEnded(record.topic(), began, nacked);
                     metrics.oldest(null);
-                    return claim.settle(nacked, isClosed || JvmExit.hasBegun());
+                    Uni<Void> stored = claim.settle(nacked, isClosed || JvmExit.hasBegun());
+                    Throwable error = errorIn(nacked);
+                    // The attempt counts first. Otherwise this record would fail the channel again after each restart.
+                    return error == null
+                            ? stored
+                            : stored.onItemOrFailure()
+                                    .<Void>transformToUni(
+                                            (done, failure) -> Uni.createFrom().failure(error));
                 })
                 .thenCompose(Uni::subscribeAsCompletionStage)
                 .whenComplete((done, failure) ->
@@ -179,9 +215,10 @@ public final class InboxChannel implements Inbound {
 
     private Uni<Optional<Message<?>>> recover(Throwable failure) {
         settled = CompletableFuture.completedFuture(null);
-        if (SqlFailures.isPermanent(failure)) {
-            LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", failure);
-            health.markFailed(failure);
+        if (SqlFailures.isUnfilledInbox(failure)) {
+            return waitForNode(String.valueOf(SqlFailures.of(failure).getMessage()));
+        } else if (SqlFailures.isPermanent(failure) || errorIn(failure) != null) {
+            fail(failure);
             return Uni.createFrom().nothing();
         }
         LOG.log(Level.WARNING, "Channel {0} cannot use its inbox, and retries: {1}", name, failure);
@@ -189,6 +226,29 @@ public final class InboxChannel implements Inbound {
             health.stall("cannot use its inbox: " + failure);
         }
         return pause(Positions.backoffMillis(failures));
+    }
+
+    /** The channel stays ready, because a restart would not help. */
+    private Uni<Optional<Message<?>>> waitForNode(String reason) {
+        if (!reason.equals(obstacle)) {
+            LOG.log(Level.WARNING, "Channel {0} receives no records: {1}", name, reason);
+        }
+        obstacle = reason;
+        health.stall(null);
+        return pause(UNFILLED_PAUSE_MILLIS);
+    }
+
+    private void fail(Throwable failure) {
+        health.markFailed(failure);
+        LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", failure);
+    }
+
+    private static @Nullable Throwable errorIn(@Nullable Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(CAUSES_MAX)
+                .filter(Error.class::isInstance)
+                .findFirst()
+                .orElse(null);
     }
 
     private Uni<Optional<Message<?>>> pause(long millis) {
@@ -211,6 +271,7 @@ public final class InboxChannel implements Inbound {
     @Override
     public Uni<Void> close() {
         isClosed = true;
+        watch.close();
         metrics.close();
         return Uni.createFrom()
                 .completionStage(settled.copy().orTimeout(grace.toMillis(), TimeUnit.MILLISECONDS))

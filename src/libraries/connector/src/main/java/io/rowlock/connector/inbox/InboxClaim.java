@@ -111,6 +111,12 @@ final class InboxClaim implements ClaimAttempt {
     Uni<Void> settle(@Nullable Throwable nacked, boolean isStopping) {
         Throwable early = problem;
         if (isDone) {
+            if (nacked != null) {
+                LOG.log(
+                        Level.WARNING,
+                        "Inbox " + inbox.name() + " does not retry " + incoming() + ", whose transaction has committed",
+                        nacked);
+            }
             return Uni.createFrom().voidItem();
         } else if (early != null) {
             return release(early, SqlFailures.isConflict(early));

@@ -16,9 +16,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Opens the inbox of a channel where its group's consumers would continue. */
-record InboxSetup(Inbox inbox, OffsetReset reset) {
+/**
+ * Opens the inbox of a channel where its group's consumers would continue.
+ *
+ * @param reset null if the channel does not set {@code auto.offset.reset}
+ */
+record InboxSetup(Inbox inbox, @Nullable OffsetReset reset) {
 
     /** @throws IllegalArgumentException if an attribute is invalid */
     static InboxSetup of(
@@ -36,7 +41,9 @@ record InboxSetup(Inbox inbox, OffsetReset reset) {
                         TopicSelection.names(config).get(0),
                         attributes::get,
                         deadLetterTopic),
-                OffsetReset.of(config.getAutoOffsetReset()));
+                attributes.getOrDefault("auto.offset.reset", "").isBlank()
+                        ? null
+                        : OffsetReset.of(config.getAutoOffsetReset()));
     }
 
     Uni<Boolean> open(Admin admin, Database database) {
@@ -49,23 +56,26 @@ record InboxSetup(Inbox inbox, OffsetReset reset) {
     }
 
     private Uni<Map<Integer, Long>> starts(Admin admin) {
-        return resetOffsets(admin)
-                .chain(ends -> admin.committedOffsets(inbox.group()).map(committed -> {
-                    Map<Integer, Long> starts = new HashMap<>();
-                    ends.forEach((id, end) -> starts.put(id.partition(), end));
-                    committed.forEach((id, next) -> {
-                        if (id.topic().equals(inbox.topic())) {
-                            starts.put(id.partition(), next.offset());
-                        }
+        return admin.committedOffsets(inbox.group()).chain(committed -> {
+            Map<Integer, Long> starts = new HashMap<>();
+            committed.forEach((id, next) -> {
+                if (id.topic().equals(inbox.topic())) {
+                    starts.put(id.partition(), next.offset());
+                }
+            });
+            // A group that has run may have no offset in a quiet partition, whose history it has never been meant to
+            // read.
+            boolean skipsHistory = reset == null ? !starts.isEmpty() : reset == OffsetReset.LATEST;
+            return !skipsHistory
+                    ? Uni.createFrom().item(starts)
+                    : ends(admin).map(ends -> {
+                        ends.forEach((id, end) -> starts.putIfAbsent(id.partition(), end));
+                        return starts;
                     });
-                    return starts;
-                }));
+        });
     }
 
-    private Uni<Map<TopicPartition, Long>> resetOffsets(Admin admin) {
-        if (reset != OffsetReset.LATEST) {
-            return Uni.createFrom().item(Map.of());
-        }
+    private Uni<Map<TopicPartition, Long>> ends(Admin admin) {
         return admin.describeTopics(List.of(inbox.topic()))
                 .chain(found -> admin.latestOffsets(found.values().stream()
                         .flatMap(topic -> IntStream.range(0, topic.partitions())

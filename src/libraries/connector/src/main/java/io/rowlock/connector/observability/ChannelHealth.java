@@ -3,6 +3,8 @@ package io.rowlock.connector.observability;
 import io.rowlock.client.RowlockClient;
 import io.rowlock.connector.attribute.ConnectorAttributesCommonConfiguration;
 import io.smallrye.reactive.messaging.health.HealthReport.HealthReportBuilder;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,17 +15,26 @@ public final class ChannelHealth {
 
     private final String channel;
     private final String brokers;
-    private final RowlockClient client;
+    private final BooleanSupplier connection;
     private final boolean isEnabled;
     private final boolean isReadinessEnabled;
     private volatile @Nullable String failure;
-    private volatile @Nullable String warning;
+    private volatile Supplier<@Nullable String> warning = () -> null;
     private volatile @Nullable String stall;
 
     public ChannelHealth(ConnectorAttributesCommonConfiguration config, RowlockClient client) {
+        this(config, client::isConnected);
+    }
+
+    /** For an outbox channel, which needs no broker. */
+    public ChannelHealth(ConnectorAttributesCommonConfiguration config) {
+        this(config, () -> true);
+    }
+
+    private ChannelHealth(ConnectorAttributesCommonConfiguration config, BooleanSupplier connection) {
         this.channel = config.getChannel();
         this.brokers = config.getBootstrapServers();
-        this.client = client;
+        this.connection = connection;
         this.isEnabled = config.getHealthEnabled();
         this.isReadinessEnabled = isEnabled && config.getHealthReadinessEnabled();
     }
@@ -35,6 +46,11 @@ public final class ChannelHealth {
 
     /** @param text a note for health reports that does not fail them, or null for none */
     public void warning(@Nullable String text) {
+        warning = () -> text;
+    }
+
+    /** Like {@link #warning}, for a note that is read for each report. */
+    public void warnings(Supplier<@Nullable String> text) {
         warning = text;
     }
 
@@ -59,16 +75,16 @@ public final class ChannelHealth {
     }
 
     private void reportConnection(HealthReportBuilder report) {
-        boolean isConnected = client.isConnected();
+        boolean isConnected = connection.getAsBoolean();
         report.add(
                 channel,
                 isConnected,
-                isConnected ? warning : "not connected to any broker; bootstrap.servers=" + brokers);
+                isConnected ? warning.get() : "not connected to any broker; bootstrap.servers=" + brokers);
     }
 
     public void reportLiveness(HealthReportBuilder report) {
         if (isEnabled) {
-            report.add(channel, failure == null, failure == null ? warning : failure);
+            report.add(channel, failure == null, failure == null ? warning.get() : failure);
         }
     }
 }

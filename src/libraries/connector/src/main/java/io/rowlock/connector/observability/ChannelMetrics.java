@@ -8,8 +8,10 @@ import io.opentelemetry.api.metrics.LongUpDownCounter;
 import io.opentelemetry.api.metrics.Meter;
 import io.opentelemetry.api.metrics.ObservableDoubleGauge;
 import io.rowlock.ports.Clock;
+import io.rowlock.positions.RelayWatch;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +32,11 @@ public final class ChannelMetrics {
     private final LongUpDownCounter inProcess;
     private final ObservableDoubleGauge oldest;
     private final ObservableDoubleGauge blocked;
+    private final ObservableDoubleGauge unserved;
     private final Attributes channelAttributes;
     private volatile @Nullable Long oldestStartNanos;
     private volatile List<Blockage> blockages = List.of();
+    private volatile @Nullable DoubleSupplier unservedSeconds;
 
     public ChannelMetrics(OpenTelemetry telemetry, String channel, Clock clock) {
         this.channel = channel;
@@ -57,6 +61,15 @@ public final class ChannelMetrics {
                 .buildWithCallback(gauge -> {
                     Long start = oldestStartNanos;
                     gauge.record(start == null ? 0 : seconds(start), channelAttributes);
+                });
+        unserved = meter.gaugeBuilder(RelayWatch.METRIC)
+                .setUnit("s")
+                .setDescription(RelayWatch.METRIC_HELP)
+                .buildWithCallback(gauge -> {
+                    DoubleSupplier seconds = unservedSeconds;
+                    if (seconds != null) {
+                        gauge.record(seconds.getAsDouble(), channelAttributes);
+                    }
                 });
         blocked = meter.gaugeBuilder(BLOCKED)
                 .setUnit("s")
@@ -113,9 +126,14 @@ public final class ChannelMetrics {
         blockages = current;
     }
 
+    void unserved(DoubleSupplier seconds) {
+        unservedSeconds = seconds;
+    }
+
     /** Removes the gauges, because a server's OpenTelemetry may outlive the application. */
     public void close() {
         oldest.close();
         blocked.close();
+        unserved.close();
     }
 }

@@ -7,6 +7,7 @@ import io.rowlock.client.OutgoingRecord;
 import io.rowlock.connector.attribute.ConnectorAttributesCommonConfiguration;
 import io.rowlock.connector.compat.ForeignTypes;
 import java.util.List;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /** Reports a channel's lag and rates under the names that Kafka's clients have in Micrometer. Without Micrometer, it does nothing. */
@@ -33,6 +34,9 @@ public interface ClientMeters {
     default void sent(OutgoingRecord record, boolean isWritten) {}
 
     default void blocked(List<Blockage> current) {}
+
+    /** @param seconds the time for which no node has served the channel's database */
+    default void unserved(DoubleSupplier seconds) {}
 
     /** Removes the meters. */
     default void close() {}

@@ -15,6 +15,7 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.ports.Clock;
 import io.rowlock.ports.SystemClock;
+import io.rowlock.positions.RelayWatch;
 import io.smallrye.mutiny.Multi;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -239,14 +241,24 @@ final class MicrometerMeters implements ClientMeters {
     }
 
     @Override
+    public synchronized void unserved(DoubleSupplier seconds) {
+        meters.add(Gauge.builder(RelayWatch.METRIC, seconds::getAsDouble)
+                .baseUnit("seconds")
+                .description(RelayWatch.METRIC_HELP)
+                .tag("channel", channel)
+                .register(Metrics.globalRegistry));
+    }
+
+    @Override
     public synchronized void close() {
         blocked(List.of());
         updateLag(Map.of(), Map.of());
         if (sampling != null) {
             sampling.cancel(false);
             sampling = null;
-            meters.forEach(Metrics.globalRegistry::remove);
             OWNERS.remove(List.of(role, clientId), this);
         }
+        meters.forEach(Metrics.globalRegistry::remove);
+        meters.clear();
     }
 }

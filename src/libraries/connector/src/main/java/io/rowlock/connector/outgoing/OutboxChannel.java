@@ -5,29 +5,37 @@ import io.opentelemetry.context.Context;
 import io.rowlock.client.OutgoingRecord;
 import io.rowlock.connector.ScheduledDelivery;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.compat.ForeignTypes;
 import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.ClientConfigMapper;
+import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ChannelTracing;
+import io.rowlock.connector.observability.ClientMeters;
+import io.rowlock.connector.observability.DatabaseWatch;
 import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.sql.JdbcDatabase;
 import io.rowlock.connector.sql.Outbox;
 import io.rowlock.connector.sql.OutboxDatabases;
 import io.rowlock.connector.sql.ReactiveDatabase;
 import io.rowlock.connector.sql.ReactiveDatabase.Transaction;
+import io.rowlock.connector.sql.SqlRuntime;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.positions.RelayWakeUps;
+import io.rowlock.positions.RelayWatch;
 import io.rowlock.positions.SqlFailures;
 import io.rowlock.positions.SqlSession;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.reactive.messaging.providers.helpers.MultiUtils;
 import io.vertx.core.Vertx;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
+import java.util.function.UnaryOperator;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +54,10 @@ public final class OutboxChannel {
     private final ChannelTracing tracing;
     private final ChannelMetrics metrics;
     private final Duration closeTimeout;
+    private final UnaryOperator<Message<?>> interceptor;
+    private final DatabaseWatch watch;
+    private final ChannelHealth health;
+    private final Entities entities = new Entities();
     private final RelayWakeUps wakeUps = new RelayWakeUps(new SystemClock()::monotonicNanos);
 
     public OutboxChannel(
@@ -53,7 +65,9 @@ public final class OutboxChannel {
             ConnectorAttributesOutgoingConfiguration config,
             Map<String, String> attributes,
             OpenTelemetry telemetry,
-            ApplicationBeans beans) {
+            ApplicationBeans beans,
+            UnaryOperator<Message<?>> interceptor) {
+        this.interceptor = interceptor;
         this.databases = databases;
         name = config.getChannel();
         tracing = new ChannelTracing(
@@ -62,16 +76,33 @@ public final class OutboxChannel {
         worker = new SerdeWorker(name);
         encoder = new RecordEncoder(config, attributes, beans, worker);
         closeTimeout = Duration.ofMillis(config.getCloseTimeout());
+        watch = new DatabaseWatch(
+                RelayWatch.ofOutbox("channel " + name, new SystemClock()::monotonicNanos),
+                databases.any(),
+                metrics,
+                ClientMeters.of("producer", config));
+        health = new ChannelHealth(config);
+        health.warnings(watch::problem);
+    }
+
+    public ChannelHealth health() {
+        return health;
     }
 
     /**
      * Writes a message, and acknowledges it when the transaction commits. Blocks. A failure rolls the transaction back, even if the
      * caller catches the exception.
      */
-    public void write(Message<?> message) {
+    public void write(Message<?> sent) {
         requireBlockingTransaction();
         JdbcDatabase database = databases.jdbc().get();
+        requireOpen(database.runtime());
+        Message<?> message;
         try {
+            message = interceptor.apply(sent);
+            if (!database.runtime().isRollbackOnly() && entities.needFlush(ForeignTypes.payload(message))) {
+                database.runtime().persistenceContexts().flush();
+            }
             OutgoingRecord record = encode(message);
             database.inCurrentTransaction(session -> insert(session, message, record));
         } catch (SQLException e) {
@@ -100,6 +131,17 @@ public final class OutboxChannel {
         });
     }
 
+    /** After its transaction has ended, a connection may still accept a row, which nothing would commit. */
+    private void requireOpen(SqlRuntime runtime) {
+        if (runtime.hasTimedOut()) {
+            throw writeFailure(new SQLTimeoutException("The transaction has timed out or rolled back"));
+        } else if (!runtime.isOpen()) {
+            throw writeFailure(new SQLException(
+                    "The sender is not in a JTA transaction, or that has ended. Send inside a @Transactional method."
+                            + " After a commit, use one with the type REQUIRES_NEW"));
+        }
+    }
+
     /** Rolls back and throws in a reactive transaction, which could commit before a write that nothing waits for. */
     private void requireBlockingTransaction() {
         Transaction transaction = reactiveTransaction();
@@ -115,13 +157,20 @@ public final class OutboxChannel {
             Transaction transaction = reactiveTransaction();
             return transaction == null
                     ? Uni.createFrom().voidItem().invoke(() -> write(message))
-                    : send(transaction, message);
+                    : Uni.createFrom()
+                            .deferred(() -> send(transaction, interceptor.apply(message)))
+                            .onFailure()
+                            .invoke(transaction::setRollbackOnly);
         });
     }
 
     private Uni<Void> send(Transaction transaction, Message<?> message) {
         io.vertx.core.Context caller = Vertx.currentContext();
-        return worker.<OutgoingRecord>run(() -> Uni.createFrom().item(encode(message)))
+        Uni<Void> flushed = entities.needFlush(ForeignTypes.payload(message))
+                ? transaction.flush()
+                : Uni.createFrom().voidItem();
+        return flushed.chain(
+                        () -> worker.<OutgoingRecord>run(() -> Uni.createFrom().item(encode(message))))
                 .emitOn(task -> caller.runOnContext(nothing -> task.run()))
                 .chain(record -> {
                     if (!transaction.equals(reactiveTransaction())) {
@@ -133,8 +182,6 @@ public final class OutboxChannel {
                             .onFailure()
                             .transform(failure -> writeFailure(SqlFailures.of(failure)));
                 })
-                .onFailure()
-                .invoke(transaction::setRollbackOnly)
                 .replaceWithVoid();
     }
 
@@ -185,6 +232,7 @@ public final class OutboxChannel {
     }
 
     public Uni<Void> close() {
+        watch.close();
         metrics.close();
         return worker.close(closeTimeout);
     }

@@ -40,6 +40,16 @@ public final class ExactlyOnce {
     /** Holds the dead letter or retry of a failed record for the transaction that advances the position past it. */
     public Uni<Void> writeWithPosition(IncomingRecord failed, OutgoingRecord copy) {
         RecordClaim claim = claims.get(failed);
+        if (claim != null
+                && claim.state == RecordClaim.State.COMMITTED
+                && claim.wasNew
+                && failureStrategy.equals("dead-letter-queue")) {
+            // The transaction has committed despite the failure, as with dontRollbackOn, so no later one passes this
+            // record.
+            return database.inOwnTransaction(
+                            session -> Outbox.writeCopy(session, copy).thenApply(done -> true))
+                    .replaceWithVoid();
+        }
         if (claim != null) {
             claim.copy = copy;
         }

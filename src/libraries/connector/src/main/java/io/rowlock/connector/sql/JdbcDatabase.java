@@ -14,6 +14,7 @@ import javax.sql.DataSource;
 public final class JdbcDatabase implements Database {
 
     private static final String NO_TRANSACTION = "25P01";
+    private static final String FAILED_TRANSACTION = "25P02";
 
     private final DataSource source;
     private final SqlRuntime runtime;
@@ -48,6 +49,8 @@ public final class JdbcDatabase implements Database {
         } catch (SQLException e) {
             if (NO_TRANSACTION.equals(e.getSQLState())) {
                 return false;
+            } else if (FAILED_TRANSACTION.equals(e.getSQLState())) {
+                return true;
             }
             throw e;
         }

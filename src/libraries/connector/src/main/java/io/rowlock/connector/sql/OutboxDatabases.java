@@ -9,4 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param jdbc throws {@link IllegalArgumentException} if the channel has only reactive transactions
  */
 public record OutboxDatabases(
-        Supplier<JdbcDatabase> jdbc, @Nullable ReactiveDatabase reactive) {}
+        Supplier<JdbcDatabase> jdbc, @Nullable ReactiveDatabase reactive) {
+
+    /** Returns the database for work outside the sender's transaction. */
+    public Database any() {
+        return reactive == null ? jdbc.get() : reactive;
+    }
+}

@@ -15,6 +15,9 @@ public interface ReactiveDatabase extends Database {
     /** An open transaction. Two objects for the same transaction are equal. Confined to its context. */
     interface Transaction extends SqlSession {
 
+        /** Writes the changes of the entities that the commit would write. */
+        Uni<Void> flush();
+
         void setRollbackOnly();
 
         boolean isRollbackOnly();

@@ -29,6 +29,12 @@ public final class ReactiveMethods {
     private final Map<String, Function<Message<?>, Uni<Void>>> outboxes = new ConcurrentHashMap<>();
     private final Map<Method, List<String>> outgoing = new ConcurrentHashMap<>();
 
+    private final SqlMethods methods;
+
+    ReactiveMethods(SqlMethods methods) {
+        this.methods = methods;
+    }
+
     /** @param sender writes a message in the subscriber's transaction */
     public void addOutbox(String channel, Function<Message<?>, Uni<Void>> sender) {
         outboxes.put(channel, sender);
@@ -48,7 +54,7 @@ public final class ReactiveMethods {
                         .toList();
         Context context = Vertx.currentContext();
         Message<?> message = context == null ? null : context.getLocal(SqlMethods.MESSAGE);
-        if (message == null && senders.isEmpty()) {
+        if ((message == null && senders.isEmpty()) || methods.isDirectCall(method, message)) {
             return body.call();
         }
         Supplier<Uni<Object>> work = () -> call(body).chain(result -> send(senders, message, result));

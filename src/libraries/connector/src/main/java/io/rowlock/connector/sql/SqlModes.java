@@ -14,7 +14,9 @@ import io.smallrye.reactive.messaging.annotations.Blocking;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -26,6 +28,7 @@ import java.util.concurrent.Flow;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
+import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +123,27 @@ public final class SqlModes {
                 && signatures.incomingMethods(channel).stream()
                         .flatMap(method -> outgoingChannels(method).stream())
                         .anyMatch(this::isOutbox);
+    }
+
+    /** Whether a method of an incoming channel is the only entry point of a bean with an outbox's emitter, and so is its sender. */
+    public boolean emitsToOutbox(String channel) {
+        SqlRuntime jta = runtime;
+        return jta != null
+                && signatures.incomingMethods(channel).stream().anyMatch(method -> {
+                    Class<?> bean = method.getDeclaringClass();
+                    return jta.isTransactional(method)
+                            && ChannelSignatures.members(bean::getDeclaredMethods)
+                                    .allMatch(other -> other.equals(method)
+                                            || other.isSynthetic()
+                                            || Modifier.isPrivate(other.getModifiers())
+                                            || Modifier.isStatic(other.getModifiers()))
+                            && Stream.<AnnotatedElement>concat(
+                                            ChannelSignatures.members(bean::getDeclaredFields),
+                                            ChannelSignatures.members(bean::getDeclaredConstructors)
+                                                    .flatMap(each -> Arrays.stream(each.getParameters())))
+                                    .map(point -> point.getAnnotation(Channel.class))
+                                    .anyMatch(injected -> injected != null && isOutbox(injected.value()));
+                });
     }
 
     /** Returns the database of a channel in outbox mode. */

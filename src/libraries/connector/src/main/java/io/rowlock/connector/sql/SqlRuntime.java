@@ -21,6 +21,17 @@ public interface SqlRuntime {
     /** Whether the method is intercepted and starts a transaction. */
     boolean isTransactional(Method method);
 
+    /** Whether the method declares that its transaction commits despite this exception. */
+    boolean commitsAfter(Method method, Exception failure);
+
+    /** Whether the method's transaction has settings or interceptors of the application, which a new transaction would lack. */
+    boolean isCustomized(Method method);
+
+    PersistenceContexts persistenceContexts();
+
+    /** Whether the thread has a transaction that has not begun to commit or roll back. */
+    boolean isOpen();
+
     /** Makes the current transaction roll back. Does nothing without an active one. */
     void setRollbackOnly();
 

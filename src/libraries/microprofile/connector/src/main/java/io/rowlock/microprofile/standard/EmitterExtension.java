@@ -1,16 +1,14 @@
 package io.rowlock.microprofile.standard;
 
+import io.rowlock.microprofile.core.AfterInjection;
 import io.rowlock.microprofile.core.Channels;
-import jakarta.enterprise.context.spi.CreationalContext;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.spi.BeanManager;
 import jakarta.enterprise.inject.spi.Extension;
 import jakarta.enterprise.inject.spi.InjectionPoint;
-import jakarta.enterprise.inject.spi.InjectionTarget;
 import jakarta.enterprise.inject.spi.ProcessInjectionTarget;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.Set;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.eclipse.microprofile.reactive.messaging.Emitter;
 
@@ -26,7 +24,8 @@ public class EmitterExtension implements Extension {
         for (InjectionPoint point : points) {
             if (point.getMember() instanceof Field field && field.getType() == Emitter.class) {
                 field.setAccessible(true);
-                event.setInjectionTarget(new WithEmitter<>(event.getInjectionTarget(), field, channel(point), beans));
+                event.setInjectionTarget(new AfterInjection<>(
+                        event.getInjectionTarget(), bean -> inject(bean, field, channel(point), beans)));
             } else {
                 event.addDefinitionError(
                         new IllegalArgumentException("Channel " + channel(point) + " cannot use the outbox at "
@@ -39,46 +38,15 @@ public class EmitterExtension implements Extension {
         return point.getAnnotated().getAnnotation(Channel.class).value();
     }
 
-    private record WithEmitter<T>(InjectionTarget<T> original, Field field, String channel, BeanManager beans)
-            implements InjectionTarget<T> {
-
-        @Override
-        public void inject(T instance, CreationalContext<T> context) {
-            original.inject(instance, context);
-            try {
-                field.set(
-                        instance,
-                        new OutboxEmitter(
-                                channel,
-                                beans.createInstance().select(Channels.class).get()));
-            } catch (IllegalAccessException e) {
-                throw new IllegalStateException("Cannot inject the emitter into " + field, e);
-            }
-        }
-
-        @Override
-        public T produce(CreationalContext<T> context) {
-            return original.produce(context);
-        }
-
-        @Override
-        public void postConstruct(T instance) {
-            original.postConstruct(instance);
-        }
-
-        @Override
-        public void preDestroy(T instance) {
-            original.preDestroy(instance);
-        }
-
-        @Override
-        public void dispose(T instance) {
-            original.dispose(instance);
-        }
-
-        @Override
-        public Set<InjectionPoint> getInjectionPoints() {
-            return original.getInjectionPoints();
+    private static void inject(Object bean, Field field, String channel, BeanManager beans) {
+        try {
+            field.set(
+                    bean,
+                    new OutboxEmitter(
+                            channel,
+                            beans.createInstance().select(Channels.class).get()));
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("Cannot inject the emitter into " + field, e);
         }
     }
 }

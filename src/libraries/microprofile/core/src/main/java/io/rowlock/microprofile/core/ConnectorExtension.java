@@ -43,6 +43,8 @@ public class ConnectorExtension implements Extension {
                     JndiSqlRuntime.class,
                     JndiSqlRuntime.NewTransaction.class,
                     SqlInterceptor.class,
+                    SqlCallInterceptor.class,
+                    SqlAttemptInterceptor.class,
                     InnerTransactionInterceptor.class));
         }
         if (Server.has("jakarta.enterprise.event.Shutdown")) {

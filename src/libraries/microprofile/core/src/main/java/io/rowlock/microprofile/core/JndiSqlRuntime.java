@@ -1,6 +1,7 @@
 package io.rowlock.microprofile.core;
 
 import io.rowlock.connector.sql.JtaTransactions;
+import io.rowlock.connector.sql.PersistenceContexts;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
@@ -34,6 +35,9 @@ public class JndiSqlRuntime extends JtaTransactions {
 
     @Inject
     NewTransaction newTransaction;
+
+    @Inject
+    PersistenceExtension persistence;
 
     private volatile @Nullable TransactionSynchronizationRegistry registry;
 
@@ -77,6 +81,11 @@ public class JndiSqlRuntime extends JtaTransactions {
             throw new IllegalArgumentException(
                     "The connector rowlock finds no " + type.getSimpleName() + " at " + name + ". " + advice, e);
         }
+    }
+
+    @Override
+    public PersistenceContexts persistenceContexts() {
+        return persistence.contexts();
     }
 
     @Override

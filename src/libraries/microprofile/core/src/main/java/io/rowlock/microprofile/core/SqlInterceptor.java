@@ -1,6 +1,7 @@
 package io.rowlock.microprofile.core;
 
 import io.rowlock.connector.cdi.RowlockConnector;
+import io.rowlock.connector.sql.SqlMethods;
 import io.rowlock.connector.sql.SqlRuntime;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Any;
@@ -15,10 +16,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
-/** The innermost interceptor of a {@code @Transactional} {@code @Incoming} method. */
+/** Joins the transaction of an {@code @Incoming} method, just inside the interceptor of {@code @Transactional}. See {@link SqlMethods}. */
 @Interceptor
 @SqlInterceptor.Binding
-@Priority(Interceptor.Priority.PLATFORM_AFTER + 900)
+@Priority(SqlMethods.TRANSACTION_PRIORITY)
 public class SqlInterceptor {
 
     /** {@link ConnectorExtension} adds this to the methods. */
@@ -38,12 +39,6 @@ public class SqlInterceptor {
     @Nullable
     Object intercept(InvocationContext invocation) throws Exception {
         Delivery delivery = Delivery.to(invocation.getMethod());
-        return connector
-                .sqlMethods()
-                .invoke(
-                        runtime,
-                        invocation.getMethod(),
-                        delivery == null ? null : delivery.message,
-                        invocation::proceed);
+        return connector.sqlMethods().inTransaction(runtime, invocation, delivery == null ? null : delivery.message);
     }
 }

@@ -13,6 +13,8 @@ import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 import io.rowlock.quarkus.runtime.sql.DevDatabase;
 import io.rowlock.quarkus.runtime.sql.OutboxEmitters;
 import io.rowlock.quarkus.runtime.sql.ReactiveMethodInterceptor;
+import io.rowlock.quarkus.runtime.sql.SqlAttemptInterceptor;
+import io.rowlock.quarkus.runtime.sql.SqlCallInterceptor;
 import io.rowlock.quarkus.runtime.sql.SqlMethodInterceptor;
 import io.rowlock.sql.InstallScript;
 import io.smallrye.mutiny.Uni;
@@ -32,6 +34,9 @@ public class SqlProcessor {
     private static final String RUNTIME = "io.rowlock.quarkus.runtime.sql.JtaSqlRuntime";
 
     private static final String INNER_INTERCEPTOR = "io.rowlock.quarkus.runtime.sql.InnerTransactionInterceptor";
+
+    /** Named by a string, because loading it needs Hibernate ORM. */
+    private static final String SESSIONS = "io.rowlock.quarkus.runtime.sql.HibernateSessions";
 
     /** Named by a string, because loading it needs Hibernate Reactive. */
     private static final String REACTIVE_DATABASE = "io.rowlock.quarkus.runtime.sql.HibernateReactiveDatabase";
@@ -64,7 +69,11 @@ public class SqlProcessor {
                     .addBeanClass(RUNTIME)
                     .addBeanClass(INNER_INTERCEPTOR)
                     .addBeanClasses(SqlMethodInterceptor.class, SqlMethodInterceptor.Binding.class)
+                    .addBeanClasses(SqlCallInterceptor.class, SqlAttemptInterceptor.class)
                     .build());
+            if (capabilities.isPresent(Capability.HIBERNATE_ORM)) {
+                beans.produce(new AdditionalBeanBuildItem(SESSIONS));
+            }
             transformers.produce(bind(SqlMethodInterceptor.Binding.class, SqlProcessor::isTransactionalIncoming));
         }
         if (capabilities.isPresent(Capability.HIBERNATE_REACTIVE)) {

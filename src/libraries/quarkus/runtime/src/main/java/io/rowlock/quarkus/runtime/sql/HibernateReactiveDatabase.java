@@ -64,8 +64,7 @@ public class HibernateReactiveDatabase implements ReactiveDatabase {
             DevDatabase.prepare(
                     datasource,
                     script -> onOwnContext(() -> factory.get().withTransaction((session, transaction) -> {
-                                HibernateTransaction own = new HibernateTransaction(
-                                        HibernateTransaction.connectionOf(session), transaction);
+                                HibernateTransaction own = HibernateTransaction.of(session, transaction);
                                 return Uni.createFrom()
                                         .completionStage(own.query(DevDatabase.FIND)
                                                 .thenCompose(found -> found.isEmpty()
@@ -123,8 +122,8 @@ public class HibernateReactiveDatabase implements ReactiveDatabase {
     public <T> Uni<T> inTransaction(Function<Transaction, Uni<T>> work) {
         return Uni.createFrom()
                 .deferred(() -> factory.get()
-                        .withTransaction((session, transaction) -> work.apply(
-                                new HibernateTransaction(HibernateTransaction.connectionOf(session), transaction))));
+                        .withTransaction(
+                                (session, transaction) -> work.apply(HibernateTransaction.of(session, transaction))));
     }
 
     @Override

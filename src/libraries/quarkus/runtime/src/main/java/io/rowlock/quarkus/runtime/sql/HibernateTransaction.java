@@ -1,34 +1,41 @@
 package io.rowlock.quarkus.runtime.sql;
 
 import io.rowlock.connector.sql.ReactiveDatabase;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.hibernate.FlushMode;
 import org.hibernate.reactive.mutiny.Mutiny;
 import org.hibernate.reactive.mutiny.impl.MutinySessionImpl;
 import org.hibernate.reactive.mutiny.impl.MutinyStatelessSessionImpl;
 import org.hibernate.reactive.pool.ReactiveConnection;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction of Hibernate Reactive. Its statements go straight to the session's connection, so that they flush no entities. */
-record HibernateTransaction(ReactiveConnection connection, Mutiny.Transaction transaction)
+/**
+ * A transaction of Hibernate Reactive. Its statements go straight to the session's connection, so that they flush no entities.
+ *
+ * @param session null for a stateless one
+ */
+record HibernateTransaction(
+        ReactiveConnection connection, Mutiny.Transaction transaction, Mutiny.@Nullable Session session)
         implements ReactiveDatabase.Transaction {
 
-    static ReactiveConnection connectionOf(Mutiny.Session session) {
-        return ((MutinySessionImpl) session).getReactiveConnection();
+    static HibernateTransaction of(Mutiny.Session session, Mutiny.Transaction transaction) {
+        return new HibernateTransaction(((MutinySessionImpl) session).getReactiveConnection(), transaction, session);
     }
 
     /** Returns the transaction of the caller's context, or null. */
     static @Nullable HibernateTransaction current(Mutiny.SessionFactory factory) {
         Mutiny.Session session = factory.getCurrentSession();
         if (session != null && session.currentTransaction() != null) {
-            return new HibernateTransaction(connectionOf(session), session.currentTransaction());
+            return of(session, session.currentTransaction());
         }
         return factory.getCurrentStatelessSession() instanceof MutinyStatelessSessionImpl stateless
                         && stateless.currentTransaction() != null
-                ? new HibernateTransaction(stateless.getReactiveConnection(), stateless.currentTransaction())
+                ? new HibernateTransaction(stateless.getReactiveConnection(), stateless.currentTransaction(), null)
                 : null;
     }
 
@@ -54,6 +61,13 @@ record HibernateTransaction(ReactiveConnection connection, Mutiny.Transaction tr
             text.append('$').append(i).append(parts[i]);
         }
         return text.toString();
+    }
+
+    @Override
+    public Uni<Void> flush() {
+        return session == null || isRollbackOnly() || session.getFlushMode() == FlushMode.MANUAL
+                ? Uni.createFrom().voidItem()
+                : session.flush();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.rowlock.quarkus.runtime.sql;
 
 import io.rowlock.connector.sql.JtaTransactions;
+import io.rowlock.connector.sql.PersistenceContexts;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Default;
 import jakarta.enterprise.inject.Instance;
@@ -22,14 +23,17 @@ import org.jspecify.annotations.Nullable;
 public class JtaSqlRuntime extends JtaTransactions {
 
     private final Instance<DataSource> dataSources;
+    private final Instance<PersistenceContexts> contexts;
     private final TransactionManager manager;
     private final TransactionSynchronizationRegistry registry;
     private final Map<Optional<String>, DataSource> used = new ConcurrentHashMap<>();
 
     JtaSqlRuntime(
             @Any Instance<DataSource> dataSources,
+            Instance<PersistenceContexts> contexts,
             TransactionManager manager,
             TransactionSynchronizationRegistry registry) {
+        this.contexts = contexts;
         this.dataSources = dataSources;
         this.manager = manager;
         this.registry = registry;
@@ -48,6 +52,11 @@ public class JtaSqlRuntime extends JtaTransactions {
             DevDatabase.prepare(name, source);
             return source;
         });
+    }
+
+    @Override
+    public PersistenceContexts persistenceContexts() {
+        return contexts.isResolvable() ? contexts.get() : PersistenceContexts.NONE;
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.smallrye.reactive.messaging.MutinyEmitter;
 import io.smallrye.reactive.messaging.annotations.EmitterFactoryFor;
 import io.smallrye.reactive.messaging.providers.extension.EmitterImpl;
 import io.smallrye.reactive.messaging.providers.extension.MutinyEmitterImpl;
-import io.vertx.core.Context;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Any;
@@ -97,14 +96,11 @@ public final class OutboxEmitters {
                     return sendMessageAndForget(Message.of(Objects.requireNonNull(payload, "payload")));
                 }
 
-                /** A reactive transaction could commit without the record. The blocking writer rolls it back, and throws. */
+                /** Throws if the record cannot be written. That includes a reactive transaction, which could commit without it. */
                 @Override
                 public <M extends Message<?>> Cancellable sendMessageAndForget(M message) {
-                    if (Context.isOnEventLoopThread()) {
-                        outbox.accept(message);
-                        return () -> {};
-                    }
-                    return super.sendMessageAndForget(message);
+                    outbox.accept(message);
+                    return () -> {};
                 }
             };
         }

@@ -1,6 +1,7 @@
 package io.rowlock.quarkus.runtime.sql;
 
 import io.rowlock.connector.cdi.RowlockConnector;
+import io.rowlock.connector.sql.SqlMethods;
 import io.rowlock.connector.sql.SqlRuntime;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.inject.Any;
@@ -14,10 +15,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.jspecify.annotations.Nullable;
 
-/** The innermost interceptor of a {@code @Transactional} {@code @Incoming} method. It runs inside the transaction, for each retry. */
+/** Joins the transaction of an {@code @Incoming} method, just inside the interceptor of {@code @Transactional}. See {@link SqlMethods}. */
 @Interceptor
 @SqlMethodInterceptor.Binding
-@Priority(Interceptor.Priority.PLATFORM_AFTER + 900)
+@Priority(SqlMethods.TRANSACTION_PRIORITY)
 public class SqlMethodInterceptor {
 
     /** The build adds this to the methods. */
@@ -37,6 +38,6 @@ public class SqlMethodInterceptor {
     @AroundInvoke
     @Nullable
     Object intercept(InvocationContext invocation) throws Exception {
-        return connector.sqlMethods().invoke(runtime, invocation.getMethod(), invocation::proceed);
+        return connector.sqlMethods().inTransaction(runtime, invocation);
     }
 }

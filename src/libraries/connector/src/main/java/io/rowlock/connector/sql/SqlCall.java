@@ -1,0 +1,147 @@
+package io.rowlock.connector.sql;
+
+import io.rowlock.positions.SqlFailures;
+import java.lang.reflect.Method;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a method that advances a position, writes its result to an outbox, or both. Confined to the calling thread. */
+final class SqlCall {
+
+    private final SqlRuntime runtime;
+    private final Method method;
+    private final @Nullable Message<?> message;
+    private final List<SqlMethods.OutboxWriter> writers;
+
+    private @Nullable JdbcDatabase database;
+    private @Nullable Exception lastFailure;
+    private boolean hasWritten;
+
+    SqlCall(SqlRuntime runtime, Method method, @Nullable Message<?> message, List<SqlMethods.OutboxWriter> writers) {
+        this.runtime = runtime;
+        this.method = method;
+        this.message = message;
+        this.writers = writers;
+    }
+
+    boolean hasWritten() {
+        return hasWritten;
+    }
+
+    /** Runs the work in the current transaction, after the position and before the result. Returns null if the work was skipped. */
+    @Nullable
+    Object run(Callable<@Nullable Object> work) throws Exception {
+        ClaimAttempt claims = ClaimAttempt.begin(message);
+        if (claims == null) {
+            database = writers.get(0).database().get();
+            return write(work.call());
+        }
+        JdbcDatabase own = (JdbcDatabase) claims.database();
+        database = own;
+        if (!advance(own, claims)) {
+            return null;
+        }
+        try {
+            Object result = write(Rollbacks.callOuter(runtime, work));
+            if (result == null || writers.isEmpty()) {
+                own.inCurrentTransaction(Rollbacks::requireNotAborted);
+            }
+            return result;
+        } catch (Exception | Error e) {
+            if (runtime.hasTimedOut()) {
+                e.addSuppressed(new SQLTimeoutException("The transaction has timed out"));
+            }
+            claims.failed(e);
+            if (!(e instanceof Exception thrown && mayCommit(own, thrown))) {
+                // JTA commits after a checked exception, which would skip the record.
+                runtime.setRollbackOnly();
+            }
+            throw e;
+        }
+    }
+
+    private boolean mayCommit(JdbcDatabase own, Exception failure) {
+        if (!runtime.commitsAfter(method, failure) || SqlFailures.isTransient(failure, 0) || !isUsable()) {
+            return false;
+        }
+        try {
+            return own.inCurrentTransaction(Rollbacks::requireNotAborted);
+        } catch (SQLException | IllegalStateException aborted) {
+            failure.addSuppressed(aborted);
+            return false;
+        }
+    }
+
+    private boolean isUsable() {
+        return runtime.isOpen() && !runtime.isRollbackOnly();
+    }
+
+    /** Returns whether the work runs. Otherwise the claims' state tells the channel whether to deliver the records again. */
+    private boolean advance(JdbcDatabase own, ClaimAttempt claims) {
+        if (!claims.isCurrent()) {
+            return false;
+        }
+        try {
+            boolean isNew = own.inCurrentTransaction(claims::advance);
+            runtime.afterCompletion(isCommitted -> {
+                if (isCommitted) {
+                    claims.committed();
+                }
+            });
+            return isNew;
+        } catch (SQLException e) {
+            claims.failedEarly(e);
+            runtime.setRollbackOnly();
+            return false;
+        }
+    }
+
+    private @Nullable Object write(@Nullable Object result) {
+        if (result != null && !writers.isEmpty()) {
+            Message<?> outgoing = SqlMethods.outgoing(message == null ? Message.of(result) : message, result);
+            writers.forEach(writer -> writer.write().accept(outgoing));
+            hasWritten = true;
+        }
+        return result;
+    }
+
+    /** Runs an attempt of {@code @Retry} with its position and its result in a transaction of its own. */
+    @Nullable
+    Object attemptInNewTransaction(Callable<@Nullable Object> body) throws Exception {
+        return runtime.inNewTransaction(() -> run(() -> {
+            Object result = body.call();
+            if (Thread.currentThread().isInterrupted()) {
+                // @Timeout discards this result, so it must not commit.
+                throw new InterruptedException("The attempt was interrupted");
+            }
+            return result;
+        }));
+    }
+
+    /** Runs an attempt of {@code @Retry} inside {@link #run}. It first undoes the writes of the previous attempt. */
+    @Nullable
+    Object attemptAfterSavepoint(Callable<@Nullable Object> body) throws Exception {
+        JdbcDatabase own = Objects.requireNonNull(database);
+        if (lastFailure == null) {
+            runtime.persistenceContexts().flush();
+            own.inCurrentTransaction(session -> session.query("SAVEPOINT rowlock_attempt"));
+        } else if (isUsable()) {
+            runtime.persistenceContexts().clear();
+            own.inCurrentTransaction(session -> session.query("ROLLBACK TO SAVEPOINT rowlock_attempt"));
+        } else {
+            // No attempt can commit in this transaction any more.
+            throw lastFailure;
+        }
+        try {
+            return body.call();
+        } catch (Exception e) {
+            lastFailure = e;
+            throw e;
+        }
+    }
+}
