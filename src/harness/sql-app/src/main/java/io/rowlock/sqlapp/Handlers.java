@@ -95,7 +95,15 @@ public class Handlers {
     @Transactional
     void batch(List<Integer> values) throws IOException {
         for (int value : values) {
-            store("batches", Integer.toString(value));
+            store("batches", value < 0 ? "poison" : Integer.toString(value));
+        }
+    }
+
+    @Incoming("lists")
+    @Transactional
+    void list(List<String> values) throws IOException {
+        for (String value : values) {
+            store("lists", value);
         }
     }
 

@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
@@ -36,6 +37,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,6 +82,7 @@ class ExactlyOnceSqlTest {
                                 "retried",
                                 "timed",
                                 "batches",
+                                "lists",
                                 "parallel",
                                 "clustered",
                                 "delayed",
@@ -290,6 +293,41 @@ class ExactlyOnceSqlTest {
 
     @Test
     @SafetyTier
+    void oneBadRecordOfABatchMakesOneDeadLetter() {
+        sendBytes(
+                "batches",
+                3,
+                IntStream.range(1000, 1200)
+                        .mapToObj(i -> number(i == 1077 ? -1 : i))
+                        .toList());
+
+        awaitCommitted("batches", 3, 200);
+        assertThat(entries(own, "batches", "^(....|poison)$"))
+                .isEqualTo(IntStream.range(1000, 1200)
+                        .filter(i -> i != 1077)
+                        .mapToObj(Integer::toString)
+                        .toList());
+        assertThat(
+                        query(
+                                own,
+                                "SELECT encode(value, 'hex') FROM rowlock.outbox WHERE topic = 'dead-letter-topic-batches' AND partition = 3"))
+                .containsExactly("ffffffff");
+    }
+
+    @Test
+    @SafetyTier
+    void aBatchThatIsRetriedIsBlockedOnlyFromItsBadRecord() {
+        send("lists", 0, "a", "b", "c", "poison", "d", "e");
+
+        await(
+                "the channel names the record",
+                () -> app.toString().contains("Channel lists reads lists-0 again from offset 3"));
+        awaitCommitted("lists", 0, 3);
+        assertThat(entries(own, "lists", "")).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    @SafetyTier
     void theOutboxAcceptsTheDeadLetterOfTheLargestRecord() {
         try (Producer<byte[], byte[]> large = Clients.producer(node, Map.of("max.request.size", 2 << 20))) {
             ProducerRecord<byte[], byte[]> record = new ProducerRecord<>("batches", 2, null, new byte[1_048_500]);
@@ -419,6 +457,13 @@ class ExactlyOnceSqlTest {
                 .satisfiesExactly(
                         reason -> assertThat(reason).startsWith("java.lang.IllegalArgumentException: poison"),
                         reason -> assertThat(reason).contains("transaction is aborted"));
+        ConfigResource letters = new ConfigResource(ConfigResource.Type.TOPIC, "dead-letter-topic-keyed");
+        assertThat(Objects.requireNonNull(Clients.get(
+                                        admin.describeConfigs(List.of(letters)).all())
+                                .get(letters))
+                        .get("retention.ms")
+                        .value())
+                .isEqualTo("-1");
     }
 
     private void reset(String group, int partition, long offset) {

@@ -1,18 +1,18 @@
 package io.rowlock.systemtest.release;
 
-import io.rowlock.systemtest.process.PostgresAccess;
-import io.rowlock.testkit.tier.SafetyTier;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.rowlock.testkit.project.Release;
-import java.nio.file.Files;
-import java.util.List;
 import io.rowlock.systemtest.OutboxDatabase;
+import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.PostgresServer;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.TestServers;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
+import io.rowlock.testkit.tier.SafetyTier;
+import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that today's build continues with each release's {@link SampleConsumers}. */
 @SafetyTier

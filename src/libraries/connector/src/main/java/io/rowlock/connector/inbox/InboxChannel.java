@@ -17,6 +17,7 @@ import io.rowlock.connector.serde.SerdeWorker;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.support.ChannelContext;
+import io.rowlock.connector.support.Failures;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.positions.Inbox;
@@ -32,11 +33,9 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,6 @@ public final class InboxChannel implements Inbound {
     private static final int FAILURES_UNTIL_STALL = 6;
 
     private static final long UNFILLED_PAUSE_MILLIS = 2_000;
-    private static final int CAUSES_MAX = 100;
 
     private final String name;
     private final Duration grace;
@@ -176,13 +174,13 @@ public final class InboxChannel implements Inbound {
                     metrics.processingEnded(record.topic(), began, nacked);
                     metrics.oldest(null);
                     Uni<Void> stored = claim.settle(nacked, isClosed || JvmExit.hasBegun());
-                    Throwable error = errorIn(nacked);
+
                     // The attempt counts first. Otherwise this record would fail the channel again after each restart.
-                    return error == null
+                    return nacked == null || !Failures.hasError(nacked)
                             ? stored
                             : stored.onItemOrFailure()
                                     .<Void>transformToUni(
-                                            (done, failure) -> Uni.createFrom().failure(error));
+                                            (done, failure) -> Uni.createFrom().failure(nacked));
                 })
                 .thenCompose(Uni::subscribeAsCompletionStage)
                 .whenComplete((done, failure) ->
@@ -217,7 +215,7 @@ public final class InboxChannel implements Inbound {
         settled = CompletableFuture.completedFuture(null);
         if (SqlFailures.isUnfilledInbox(failure)) {
             return waitForNode(String.valueOf(SqlFailures.of(failure).getMessage()));
-        } else if (SqlFailures.isPermanent(failure) || errorIn(failure) != null) {
+        } else if (SqlFailures.isPermanent(failure) || Failures.hasError(failure)) {
             fail(failure);
             return Uni.createFrom().nothing();
         }
@@ -241,14 +239,6 @@ public final class InboxChannel implements Inbound {
     private void fail(Throwable failure) {
         health.markFailed(failure);
         LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", failure);
-    }
-
-    private static @Nullable Throwable errorIn(@Nullable Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(CAUSES_MAX)
-                .filter(Error.class::isInstance)
-                .findFirst()
-                .orElse(null);
     }
 
     private Uni<Optional<Message<?>>> pause(long millis) {

@@ -51,7 +51,7 @@ record InboxSetup(Inbox inbox, @Nullable OffsetReset reset) {
         return starts(admin)
                 .call(() -> deadLetters == null
                         ? Uni.createFrom().voidItem()
-                        : new AuxiliaryTopics(admin).ensureExists(deadLetters, inbox.topic()))
+                        : new AuxiliaryTopics(admin).ensureExistsForDeadLetters(deadLetters, inbox.topic()))
                 .chain(starts -> database.inOwnTransaction(session -> inbox.open(session, starts)));
     }
 
