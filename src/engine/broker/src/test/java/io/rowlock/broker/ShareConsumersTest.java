@@ -249,9 +249,11 @@ class ShareConsumersTest {
     private String retentionOf(String topic) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
         return admin.describeConfigs(List.of(resource))
-                .values()
-                .get(resource)
+                .all()
                 .get()
+                .values()
+                .iterator()
+                .next()
                 .get("retention.ms")
                 .value();
     }

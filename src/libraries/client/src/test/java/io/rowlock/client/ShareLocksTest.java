@@ -235,9 +235,10 @@ class ShareLocksTest extends SimulatedGroup {
         ShareConsumer consumer = start();
         subscriber.request(4);
         scheduler.advance(SECOND);
-        subscriber
-                .getItems()
-                .forEach(each -> consumer.postpone(List.of(each), Duration.ZERO).subscribeAsCompletionStage());
+        for (AcquiredRecord each : subscriber.getItems()) {
+            assertThat(consumer.postpone(List.of(each), Duration.ZERO).subscribeAsCompletionStage())
+                    .isNotCompletedExceptionally();
+        }
         scheduler.advance(SECOND);
 
         for (int i = 0; i < 4; i++) {
