@@ -204,7 +204,7 @@ class Twins {
             throw new IllegalStateException("not yet");
         }
         Ticket ticket = Ticket.create(origin, "new");
-        ticket.flush();
+        Ticket.flush();
         ticket.text = "of '" + sql("SELECT coalesce(current_setting('app.tenant', true), '')") + "'";
         if (scenario.equals("written twice") && isFirst) {
             throw new IllegalStateException("not yet");
