@@ -98,12 +98,12 @@ class RecordCommandsTest extends OnOneNode {
     }
 
     @Test
-    void aLineOfSpacesIsSkippedUnlessItIsARecord() {
+    void aBlankLineIsSkippedUnlessItIsARecord() {
         command().input("a:1\n  \n\t\u00a0\r\nb: \n ").run("produce spaced -K :");
         command().input(" \n{\"value\":2}\n\t\n").run("produce spaced --from-json");
-        command().input("  \n").run("produce spaced");
+        command().input("  \n\nlast\n").run("produce spaced");
 
-        assertThat(run("consume spaced -e -f %k=%s|")).isEqualTo("a=1|b= |=2|=  |");
+        assertThat(run("consume spaced -e -f %k=%s|")).isEqualTo("a=1|b= |=2|=  |=|=last|");
     }
 
     @Test
@@ -178,6 +178,26 @@ class RecordCommandsTest extends OnOneNode {
     }
 
     @Test
+    void exitsAtAnOpenTransactionAndNamesIt() {
+        Map<String, Object> config = Map.of("bootstrap.servers", bootstrap(), "transactional.id", "lingering");
+        command().input("before\n").run("produce open");
+        try (KafkaProducer<String, String> producer =
+                new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            assertThat(producer.send(new ProducerRecord<>("open", "pending"))).succeedsWithin(Wait.TIMEOUT);
+            CommandRun waiting = command().start("consume open -e --read-committed");
+
+            CommandRun stopped = command().run("consume open -e");
+            assertThat(stopped.out()).isEqualTo("before\n");
+            assertThat(stopped.err()).contains("Stopped at the open transaction lingering", "open-0 from offset 1");
+
+            producer.commitTransaction();
+            assertThat(waiting.expect(0).out()).isEqualTo("before\npending\n");
+        }
+    }
+
+    @Test
     void exitsAtAnEndThatIsATransactionMarker() throws IOException {
         Map<String, Object> config = Map.of("bootstrap.servers", bootstrap(), "transactional.id", "writer");
         run("topic create aborted");
@@ -196,7 +216,10 @@ class RecordCommandsTest extends OnOneNode {
                         .column("partitions", "endOffset")
                         .contains("2"));
 
-        assertThat(run("consume aborted -e")).isEqualTo("x\n");
+        assertThat(run("consume aborted -e")).isEmpty();
+        assertThat(run("consume aborted -e --read-uncommitted")).isEqualTo("x\n");
+        assertThat(fail(2, "consume aborted --read-committed --read-uncommitted"))
+                .contains("only one");
         assertThat(run("consume aborted -e --read-committed")).isEmpty();
         assertThat(Files.readAllLines(Path.of("../../docs/reference/command-line.md")))
                 .filteredOn(line -> line.matches("rowlock consume orders .*\\| rowlock produce.*"))

@@ -20,6 +20,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @LongTier
 class CommandLineTest {
 
+    /** All output fits into the pipe, so no write fails before the reader has exited. */
+    @Test
+    void aGroupCommitsOnlyWhatThePipesReaderHasTaken(ServerProcess server) {
+        String name = Clients.uniqueName("heads");
+        String consume = "rowlock consume " + name + " --group " + name + " --exit";
+        QuickstartTest.shell(server, "seq 3 | rowlock produce " + name).expectSuccess();
+
+        assertThat(QuickstartTest.shell(server, consume + " | head -n 1").out()).isEqualTo("1\n");
+        assertThat(QuickstartTest.shell(server, consume + " | cat").out()).isEqualTo("1\n2\n3\n");
+        assertThat(QuickstartTest.shell(server, consume).expectSuccess().out()).isEmpty();
+    }
+
     @Test
     void aConsumerLeavesItsGroupOnSigtermAndEndsQuietlyOnAClosedPipe(ServerProcess server) {
         String name = Clients.uniqueName("lines");

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -98,8 +99,13 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
     @Nullable
     String format;
 
-    @Option(names = "--read-committed", description = "Skip aborted transactions, and wait for open ones.")
+    @Option(
+            names = "--read-committed",
+            description = "Skip aborted transactions, which is the default, and wait for open ones even with --exit.")
     boolean readCommitted;
+
+    @Option(names = "--read-uncommitted", description = "Also print the records of open and aborted transactions.")
+    boolean readUncommitted;
 
     @Option(
             names = {"-d", "--decode", "--use-schema-registry"},
@@ -128,7 +134,8 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             work(session, shareGroup, start, batch -> print(batch, decoder, pattern));
             return;
         }
-        Map<TopicPartition, Long> ends = exitAtEnd ? Position.LATEST.resolve(session, partitions) : Map.of();
+        TopicEnd end =
+                exitAtEnd ? new TopicEnd(session, terminal, partitions, !readCommitted && !readUncommitted) : null;
         Consumer consumer = open(session, start, partitions);
         try (ClientWarnings warnings = ClientWarnings.printTo(terminal)) {
             BatchQueue<IncomingRecord> queue = new BatchQueue<>();
@@ -137,11 +144,13 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             long left = recordsMax;
             while (true) {
                 List<IncomingRecord> batch = queue.poll().stream().limit(left).toList();
-                print(batch, decoder, pattern);
-                commit(consumer, batch);
+                if (print(batch, decoder, pattern)) {
+                    commit(consumer, batch);
+                }
                 left -= batch.size();
                 // Positions come first: they also cover a batch that is still in the queue.
-                if (left == 0 || (exitAtEnd && hasReached(consumer, ends) && queue.isEmpty())) {
+                if (left == 0
+                        || (end != null && end.isReached(ends -> hasReached(consumer, ends) && queue.isEmpty()))) {
                     return;
                 }
                 if (!batch.isEmpty()) {
@@ -153,18 +162,13 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         }
     }
 
-    private void work(
-            ClientSession session,
-            String id,
-            Position start,
-            java.util.function.Consumer<List<IncomingRecord>> printer) {
+    private void work(ClientSession session, String id, Position start, Predicate<List<IncomingRecord>> printer) {
         int held = (int) Math.min(recordsMax, QUEUE_RECORDS_MAX);
         ShareConsumer worker = session.client()
                 .shareConsumer(
                         ShareConsumerConfig.inGroup(id)
                                 .withAcquiredMax(held)
-                                .withIsolationLevel(
-                                        readCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED)
+                                .withIsolationLevel(isolationLevel())
                                 .withAutoOffsetReset(
                                         start.equals(Position.LATEST) ? OffsetReset.LATEST : OffsetReset.EARLIEST),
                         List.of(topic));
@@ -175,10 +179,11 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
             for (long left = recordsMax; left > 0; ) {
                 List<AcquiredRecord> all = queue.poll();
                 List<AcquiredRecord> batch = all.stream().limit(left).toList();
-                printer.accept(batch.stream().map(AcquiredRecord::record).toList());
+                boolean wasRead =
+                        printer.test(batch.stream().map(AcquiredRecord::record).toList());
                 all.stream()
-                        .map(each ->
-                                (batch.contains(each) ? each.accept() : each.release()).subscribeAsCompletionStage())
+                        .map(each -> (wasRead && batch.contains(each) ? each.accept() : each.release())
+                                .subscribeAsCompletionStage())
                         .toList()
                         .forEach(result -> AdminSession.await(result, "acknowledge a record"));
                 left -= batch.size();
@@ -189,6 +194,10 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         } finally {
             AdminSession.await(worker.close(Duration.ZERO), "close the consumer");
         }
+    }
+
+    private IsolationLevel isolationLevel() {
+        return readUncommitted ? IsolationLevel.READ_UNCOMMITTED : IsolationLevel.READ_COMMITTED;
     }
 
     private void checkOptions(Position start) {
@@ -203,6 +212,9 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         }
         if (format != null && output().isJson()) {
             throw CommandException.usage("Pass only one of --format and --json.");
+        }
+        if (readCommitted && readUncommitted) {
+            throw CommandException.usage("Pass only one of --read-committed and --read-uncommitted.");
         }
         if (decode && raw) {
             throw CommandException.usage("Pass only one of --decode and --raw.");
@@ -219,7 +231,7 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
     private Consumer open(ClientSession session, Position start, List<Topics.Partition> partitions) {
         ConsumerConfig config = ConsumerConfig.defaults()
                 .withApiTimeout(session.timeout())
-                .withIsolationLevel(readCommitted ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED)
+                .withIsolationLevel(isolationLevel())
                 .withAutoOffsetReset(start.equals(Position.LATEST) ? OffsetReset.LATEST : OffsetReset.EARLIEST);
         if (group == null) {
             Map<TopicPartition, StartOffset> starts = new HashMap<>();
@@ -253,7 +265,8 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
         return raw ? PrintedRecord::raw : new DefaultDecoder(connection, terminal)::decode;
     }
 
-    private void print(
+    /** Returns whether a group may treat the records as read. */
+    private boolean print(
             List<IncomingRecord> batch, Function<IncomingRecord, PrintedRecord> decoder, RecordFormat pattern) {
         boolean json = output().isJson();
         for (IncomingRecord each : batch) {
@@ -264,7 +277,15 @@ public final class ConsumeCommand extends ClientCommand implements Callable<Inte
                 pattern.print(record, terminal);
             }
         }
-        terminal.flush();
+        if (batch.isEmpty() || (group == null && shareGroup == null)) {
+            terminal.flush();
+            return true;
+        }
+        boolean wasRead = terminal.flushToReader();
+        if (!wasRead) {
+            terminal.note("The pipe's reader has not taken the last records, so they may be delivered again.");
+        }
+        return wasRead;
     }
 
     private void commit(Consumer consumer, List<IncomingRecord> batch) {

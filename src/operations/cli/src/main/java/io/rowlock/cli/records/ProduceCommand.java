@@ -175,15 +175,12 @@ public final class ProduceCommand extends ClientCommand implements Callable<Inte
     private void sendLines(LineReader lines, Producer producer, Function<byte[], OutgoingRecord> parser) {
         int pendingMax = isTyped() ? 0 : PENDING_RECORDS_MAX;
         for (byte[] line = lines.next(); line != null; line = lines.next()) {
-            if (line.length == 0) {
-                continue;
-            }
             OutgoingRecord record;
             try {
                 record = parser.apply(line);
             } catch (IllegalArgumentException e) {
                 if (new String(line, UTF_8).matches("[\\h\\v]*")) {
-                    // Spaces are a valid plain value. Where they are no record, they count as an empty line.
+                    // A blank line is a valid plain value. In a format with a key or JSON, it is only layout.
                     continue;
                 }
                 throw new CommandException(

@@ -31,6 +31,7 @@ public final class Terminal {
 
     private final LineReader in;
     private final OutputStream out;
+    private final @Nullable PipeOutput pipe;
     private final PrintWriter err;
     private final Map<String, String> environment;
     private final Supplier<@Nullable Keyboard> keyboard;
@@ -51,6 +52,7 @@ public final class Terminal {
             Supplier<@Nullable Keyboard> keyboard) {
         this.in = new LineReader(in, this::note);
         this.out = new BufferedOutputStream(out, 1 << 16);
+        this.pipe = out instanceof PipeOutput piped ? piped : null;
         this.err = err;
         this.environment = environment;
         this.keyboard = keyboard;
@@ -59,7 +61,11 @@ public final class Terminal {
     /** Returns the terminal of this process. It bypasses {@link System#out}, which hides a closed pipe. */
     public static Terminal ofProcess(PrintWriter err) {
         return new Terminal(
-                System.in, new FileOutputStream(FileDescriptor.out), err, System.getenv(), Terminal::console);
+                System.in,
+                PipeOutput.isStandardOutput() ? new PipeOutput() : new FileOutputStream(FileDescriptor.out),
+                err,
+                System.getenv(),
+                Terminal::console);
     }
 
     @SuppressWarnings("SystemConsoleNull") // Only Java 22 to 24 return a console for redirected streams.
@@ -131,6 +137,19 @@ public final class Terminal {
     public void flush() {
         try {
             out.flush();
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
+    }
+
+    /** Like {@link #flush}, but waits for the reader of a pipe. Fails if it has exited, and returns false if it takes nothing. */
+    public boolean flushToReader() {
+        if (pipe == null) {
+            flush();
+            return true;
+        }
+        try {
+            return pipe.flushToReader(out);
         } catch (IOException e) {
             throw unwritable(e);
         }
