@@ -120,16 +120,10 @@ class SameMethodTest {
             Wait.until(
                     "the result is acknowledged",
                     () -> Twins.events("acks of " + origin).equals(List.of(sent.text)));
-            result = sent.text;
-        }
-        if (channel.endsWith("once") || !result.equals("dead letter")) {
-            boolean isIntercepted = channel.matches("(work|again).*") && !result.equals("dead letter");
             // The relay can publish a result before its method has returned.
-            Wait.until(
-                    "the method has returned",
-                    () -> scenario.equals("filtered") || isIntercepted
-                            ? Twins.events(origin).stream().anyMatch(event -> event.startsWith("returned"))
-                            : Twins.events(origin).stream().anyMatch(event -> event.matches("success|failure")));
+            String last = channel.matches("(work|again).*") ? "returned " + sent.text : "success";
+            Wait.until("the method has returned", () -> Twins.events(origin).contains(last));
+            result = sent.text;
         }
         return new Outcome(
                 result,
