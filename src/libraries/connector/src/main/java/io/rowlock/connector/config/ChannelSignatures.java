@@ -1,6 +1,7 @@
 package io.rowlock.connector.config;
 
 import io.rowlock.connector.Record;
+import io.rowlock.connector.compat.Members;
 import io.smallrye.reactive.messaging.keyed.KeyValueExtractor;
 import io.smallrye.reactive.messaging.keyed.Keyed;
 import io.smallrye.reactive.messaging.keyed.KeyedMulti;
@@ -136,10 +137,6 @@ public final class ChannelSignatures {
 
     /** Returns nothing for a class whose members need a library that is missing. */
     public static <T> Stream<T> members(Supplier<T[]> declared) {
-        try {
-            return Arrays.stream(declared.get());
-        } catch (LinkageError optionalDependencyMissing) {
-            return Stream.empty();
-        }
+        return Members.of(declared);
     }
 }

@@ -126,7 +126,7 @@ public final class ChannelMetrics {
         blockages = current;
     }
 
-    void unserved(DoubleSupplier seconds) {
+    public void unserved(DoubleSupplier seconds) {
         unservedSeconds = seconds;
     }
 

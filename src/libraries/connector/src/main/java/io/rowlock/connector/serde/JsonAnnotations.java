@@ -1,6 +1,6 @@
 package io.rowlock.connector.serde;
 
-import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.compat.Members;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Type;
@@ -41,11 +41,10 @@ final class JsonAnnotations {
         return Stream.<Stream<? extends AnnotatedElement>>of(
                         Stream.of(type),
                         Stream.ofNullable(type.getPackage()),
-                        ChannelSignatures.members(type::getDeclaredFields),
-                        ChannelSignatures.members(type::getDeclaredMethods),
-                        ChannelSignatures.members(type::getDeclaredConstructors),
-                        ChannelSignatures.members(type::getDeclaredConstructors)
-                                .flatMap(each -> Arrays.stream(each.getParameters())))
+                        Members.of(type::getDeclaredFields),
+                        Members.of(type::getDeclaredMethods),
+                        Members.of(type::getDeclaredConstructors),
+                        Members.of(type::getDeclaredConstructors).flatMap(each -> Arrays.stream(each.getParameters())))
                 .flatMap(each -> each);
     }
 

@@ -1,6 +1,6 @@
 package io.rowlock.connector.serde;
 
-import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.compat.Members;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -79,12 +79,12 @@ public final class PayloadClasses {
         add(type.getGenericSuperclass());
         Arrays.stream(type.getGenericInterfaces()).forEach(this::add);
         Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Arrays::stream).forEach(this::add);
-        ChannelSignatures.members(type::getDeclaredFields)
+        Members.of(type::getDeclaredFields)
                 .filter(field -> !Modifier.isStatic(field.getModifiers())
                         && !Modifier.isTransient(field.getModifiers())
                         && !field.isSynthetic())
                 .forEach(field -> addValue(field.getGenericType()));
-        ChannelSignatures.members(type::getDeclaredMethods)
+        Members.of(type::getDeclaredMethods)
                 .filter(method -> !Modifier.isStatic(method.getModifiers())
                         && !method.isBridge()
                         && method.getParameterCount() == 0

@@ -1,6 +1,6 @@
 package io.rowlock.connector.sql;
 
-import io.rowlock.connector.config.ChannelSignatures;
+import io.rowlock.connector.compat.Members;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.InterceptorBinding;
@@ -55,8 +55,7 @@ public abstract class JtaTransactions implements SqlRuntime {
                 || Stream.of(method.getAnnotations(), bean.getAnnotations())
                         .flatMap(Arrays::stream)
                         .anyMatch(each -> customizes(each.annotationType()))
-                || ChannelSignatures.members(bean::getDeclaredMethods)
-                        .anyMatch(each -> each.isAnnotationPresent(AroundInvoke.class));
+                || Members.of(bean::getDeclaredMethods).anyMatch(each -> each.isAnnotationPresent(AroundInvoke.class));
     }
 
     private static boolean customizes(Class<? extends Annotation> type) {

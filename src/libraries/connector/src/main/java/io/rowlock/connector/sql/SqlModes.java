@@ -3,6 +3,7 @@ package io.rowlock.connector.sql;
 import io.rowlock.connector.attribute.ConnectorAttributes;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
+import io.rowlock.connector.compat.Members;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.GroupAttributes;
 import io.rowlock.connector.config.MethodChannels;
@@ -132,14 +133,14 @@ public final class SqlModes {
                 && signatures.incomingMethods(channel).stream().anyMatch(method -> {
                     Class<?> bean = method.getDeclaringClass();
                     return jta.isTransactional(method)
-                            && ChannelSignatures.members(bean::getDeclaredMethods)
+                            && Members.of(bean::getDeclaredMethods)
                                     .allMatch(other -> other.equals(method)
                                             || other.isSynthetic()
                                             || Modifier.isPrivate(other.getModifiers())
                                             || Modifier.isStatic(other.getModifiers()))
                             && Stream.<AnnotatedElement>concat(
-                                            ChannelSignatures.members(bean::getDeclaredFields),
-                                            ChannelSignatures.members(bean::getDeclaredConstructors)
+                                            Members.of(bean::getDeclaredFields),
+                                            Members.of(bean::getDeclaredConstructors)
                                                     .flatMap(each -> Arrays.stream(each.getParameters())))
                                     .map(point -> point.getAnnotation(Channel.class))
                                     .anyMatch(injected -> injected != null && isOutbox(injected.value()));

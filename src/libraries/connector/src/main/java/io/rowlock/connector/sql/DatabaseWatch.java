@@ -1,6 +1,7 @@
-package io.rowlock.connector.observability;
+package io.rowlock.connector.sql;
 
-import io.rowlock.connector.sql.Database;
+import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.support.Timers;
 import io.rowlock.positions.RelayWatch;
 import io.smallrye.mutiny.Uni;
