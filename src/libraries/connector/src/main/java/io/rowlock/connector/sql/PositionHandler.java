@@ -4,6 +4,7 @@ import static io.rowlock.connector.sql.PartitionClaims.ids;
 import static io.rowlock.connector.sql.PartitionClaims.stillAssigned;
 
 import io.rowlock.client.Consumer;
+import io.rowlock.client.ConsumerConfig;
 import io.rowlock.client.IncomingRecord;
 import io.rowlock.client.OffsetAndMetadata;
 import io.rowlock.client.RowlockClient;
@@ -58,13 +59,13 @@ public final class PositionHandler implements CommitHandler, Redelivery {
 
     public PositionHandler(
             ExactlyOnce channel,
-            String group,
+            ConsumerConfig consumer,
             RowlockClient client,
             java.util.function.Consumer<Throwable> failChannel) {
         this.channel = channel;
-        this.group = group;
+        this.group = Objects.requireNonNull(consumer.group()).id();
         this.loop = client.eventLoop();
-        this.offsets = new PositionOffsets(channel.database, group, client.admin(), loop);
+        this.offsets = new PositionOffsets(channel.database, consumer, client.admin(), loop);
         this.failChannel = failChannel;
     }
 

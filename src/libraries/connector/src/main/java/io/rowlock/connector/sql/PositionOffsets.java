@@ -5,7 +5,10 @@ import static io.rowlock.connector.sql.PartitionClaims.stillAssigned;
 
 import io.rowlock.client.Admin;
 import io.rowlock.client.Consumer;
+import io.rowlock.client.ConsumerConfig;
+import io.rowlock.client.GroupConfig;
 import io.rowlock.client.OffsetAndMetadata;
+import io.rowlock.client.OffsetReset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.positions.Positions;
 import io.rowlock.positions.StoredPositions;
@@ -13,6 +16,7 @@ import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
@@ -22,14 +26,17 @@ final class PositionOffsets {
 
     private final Database database;
     private final String group;
+    private final boolean hasDefaultStart;
     private final Admin admin;
     private final Executor loop;
     private final Map<TopicPartition, OffsetAndMetadata> mirrored = new HashMap<>();
     private boolean isMirrored;
 
-    PositionOffsets(Database database, String group, Admin admin, Executor loop) {
+    PositionOffsets(Database database, ConsumerConfig consumer, Admin admin, Executor loop) {
+        GroupConfig member = Objects.requireNonNull(consumer.group());
         this.database = database;
-        this.group = group;
+        this.group = member.id();
+        this.hasDefaultStart = consumer.autoOffsetReset() == OffsetReset.AUTO && !member.isTemporary();
         this.admin = admin;
         this.loop = loop;
     }
@@ -49,7 +56,7 @@ final class PositionOffsets {
     }
 
     /** Selects the start of each partition that has neither a position nor a committed offset. */
-    private static Uni<Map<TopicPartition, OffsetAndMetadata>> firstOffsets(
+    private Uni<Map<TopicPartition, OffsetAndMetadata>> firstOffsets(
             Consumer consumer,
             List<PartitionClaims> paused,
             StoredPositions<TopicPartition, OffsetAndMetadata> stored,
@@ -59,7 +66,10 @@ final class PositionOffsets {
                 .map(each -> each.id)
                 .filter(id -> !committed.containsKey(id) && !stored.has(id))
                 .collect(Collectors.toSet());
-        return consumer.resetOffsets(fresh)
+        // In the cluster's database, the position of a member that has just started looks like an offset of another
+        // client. The consumer would conclude that the group has skipped the topic's history.
+        boolean startsAtFirstRecord = hasDefaultStart && !stored.isMirrored() && !fresh.isEmpty();
+        return (startsAtFirstRecord ? admin.earliestOffsets(fresh) : consumer.resetOffsets(fresh))
                 .map(offsets -> offsets.entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, each -> new OffsetAndMetadata(each.getValue(), -1, Positions.TAG))));

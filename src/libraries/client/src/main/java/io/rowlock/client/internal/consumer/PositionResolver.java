@@ -159,6 +159,7 @@ final class PositionResolver {
             starts.forEach((partition, start) -> startWithoutCommit(partition, start, "the consumer has no group"));
             return;
         }
+        ResetPolicy resets = group.resets();
         awaitLookup(
                 starts,
                 group.committed()
@@ -170,6 +171,7 @@ final class PositionResolver {
                     if (committed == null) {
                         startWithoutCommit(partition, start, "the group has no committed offset");
                     } else {
+                        resets.noteCommitted(partition.id(), committed);
                         partition.resolveStart(start, new LogPosition(committed.offset(), committed.leaderEpoch()));
                     }
                 });

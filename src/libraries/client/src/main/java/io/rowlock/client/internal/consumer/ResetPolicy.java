@@ -6,7 +6,7 @@ import io.rowlock.client.TopicPartition;
 import io.rowlock.client.internal.metadata.OffsetLookup;
 import io.rowlock.ports.Clock;
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -23,6 +23,10 @@ final class ResetPolicy {
     private final OffsetLookup lookup;
     private final CommittedOffsetFetcher committed;
     private final Clock clock;
+
+    /** The topics in which the group began with another client. */
+    private final Set<String> inherited = new HashSet<>();
+
     private boolean keepsBacklog;
     private long startedAtMillis;
 
@@ -56,9 +60,9 @@ final class ResetPolicy {
             return recentOffsets(partitions, isStored);
         }
         return committed.fetchAll().thenCompose(offsets -> {
+            offsets.forEach(this::noteCommitted);
             Map<Boolean, Set<TopicPartition>> bySkip = partitions.stream()
-                    .collect(Collectors.partitioningBy(
-                            id -> hasSkippedHistory(id.topic(), offsets), Collectors.toSet()));
+                    .collect(Collectors.partitioningBy(id -> inherited.contains(id.topic()), Collectors.toSet()));
             return recentOffsets(bySkip.getOrDefault(true, Set.of()), isStored)
                     .thenCombine(
                             find(bySkip.getOrDefault(false, Set.of()), OffsetLookup.EARLIEST), (recent, earliest) -> {
@@ -74,16 +78,14 @@ final class ResetPolicy {
     }
 
     /**
-     * Kafka's clients start at the end, and may never commit in a quiet partition. Not any offset shows that, however. Two members of a
-     * new group start together, and one commits its start before the other looks. The second must not take the group for an old one, so
-     * only offsets without a {@linkplain CommitMarks mark} count.
+     * Notes one of the group's offsets. Kafka's clients start at the end, and may never commit in a quiet partition, so a group that
+     * began with them has skipped that partition's history. Not any offset shows that, however: two members of a new group start
+     * together, and one commits its start before the other looks. Only {@linkplain CommitMarks#isInherited inherited} offsets count.
      */
-    private static boolean hasSkippedHistory(String topic, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        List<String> metadata = offsets.entrySet().stream()
-                .filter(each -> each.getKey().topic().equals(topic))
-                .map(each -> each.getValue().metadata())
-                .toList();
-        return !metadata.isEmpty() && metadata.stream().allMatch(String::isEmpty);
+    void noteCommitted(TopicPartition id, OffsetAndMetadata offset) {
+        if (reset == OffsetReset.AUTO && CommitMarks.isInherited(offset)) {
+            inherited.add(id.topic());
+        }
     }
 
     private CompletionStage<Map<TopicPartition, Long>> recentOffsets(Set<TopicPartition> partitions, boolean isStored) {
@@ -143,6 +145,6 @@ final class ResetPolicy {
     }
 
     Map<TopicPartition, OffsetAndMetadata> withMarks(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        return keepsBacklog || startsAtFirstRecord() ? CommitMarks.add(group, offsets) : offsets;
+        return keepsBacklog || startsAtFirstRecord() ? CommitMarks.add(group, offsets, inherited) : offsets;
     }
 }
