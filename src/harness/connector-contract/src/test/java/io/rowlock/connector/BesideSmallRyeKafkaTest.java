@@ -53,7 +53,7 @@ class BesideSmallRyeKafkaTest {
                 Map.entry("mp.messaging.outgoing.to-rowlock.topic", "second"),
                 Map.entry("mp.messaging.incoming.by-rowlock.connector", "rowlock"),
                 Map.entry("mp.messaging.incoming.by-rowlock.topic", "second"),
-                Map.entry("mp.messaging.incoming.by-rowlock.auto.offset.reset", "earliest"),
+                Map.entry("mp.messaging.incoming.by-rowlock.group.id", "by-rowlock"),
                 Map.entry("mp.messaging.outgoing.to-smallrye.connector", "smallrye-kafka"),
                 Map.entry("mp.messaging.outgoing.to-smallrye.topic", "third"),
                 Map.entry("mp.messaging.outgoing.to-smallrye.value.serializer", STRINGS + "Serializer"));

@@ -48,7 +48,8 @@ class BufferingStreamTest {
     @ApplicationScoped
     static class Rejecting {
         @Incoming("out")
-        void store(String result) {
+        @Outgoing("stored")
+        String store(String result) {
             throw new IllegalStateException("No room for " + result);
         }
     }
@@ -91,7 +92,7 @@ class BufferingStreamTest {
         Topics topics = new Topics(broker);
         topics.write("topic", "buffered");
         Map<String, String> config = config(broker);
-        config.remove("mp.messaging.outgoing.out.connector");
+        config.put("mp.messaging.outgoing.stored.connector", config.remove("mp.messaging.outgoing.out.connector"));
         runUntilSeen(1, config, Groups.class, Rejecting.class);
         assertThat(topics.committed(GROUP, "topic")).containsValue(0L);
     }

@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
-import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,16 +170,27 @@ abstract class ChannelsContract {
     }
 
     @Test
-    final void aFailedBatchIsADeadLetterForEachRecord(EmbeddedBroker broker) throws Exception {
+    final void aBatchThatAlwaysFailsIsADeadLetterForEachRecord(EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.write("topic", numbers(0, 5));
-        Map<String, String> config =
-                IncomingConfig.of(dialect, broker, "batch", "true", "failure-strategy", "dead-letter-queue");
+        Map<String, String> config = IncomingConfig.of(
+                dialect,
+                broker,
+                "batch",
+                "true",
+                "failure-strategy",
+                "dead-letter-queue",
+                "auto.commit.interval.ms",
+                "50");
         try (Application application = Application.start(config, Reader.class)) {
-            Message<Object> batch = application.bean(Reader.class).next();
-            Wait.result(batch.nack(new IllegalStateException("broken")));
-            String[] failed = numbers(0, ((List<?>) batch.getPayload()).size());
-            assertThat(topics.readValues("dead-letter-topic-in", failed.length)).containsExactlyInAnyOrder(failed);
+            Reader reader = application.bean(Reader.class);
+            Wait.until("all records have failed", () -> {
+                if (!reader.isEmpty()) {
+                    Wait.result(reader.next().nack(new IllegalStateException("broken")));
+                }
+                return topics.committed(GROUP, "topic").containsValue(5L);
+            });
+            assertThat(topics.readValues("dead-letter-topic-in", 5)).containsExactlyInAnyOrder(numbers(0, 5));
             assertThat(application.isAlive()).isTrue();
         }
     }

@@ -9,12 +9,15 @@ import io.rowlock.embedded.junit.WithRowlock;
 import io.rowlock.testkit.wait.Wait;
 import io.smallrye.reactive.messaging.annotations.Blocking;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
+import org.eclipse.microprofile.reactive.messaging.Message;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +42,23 @@ class FailedBatchTest {
 
         List<Integer> rows() {
             return List.copyOf(rows);
+        }
+    }
+
+    /** Such a failure is first taken for the database's, and counted for the first record of the list. */
+    @Test
+    void aListThatKeepsTimingOutGivesUpNoHealthyRecord(EmbeddedBroker broker) throws Exception {
+        Topics topics = new Topics(broker);
+        topics.write("topic", "healthy", "slow");
+        try (Application application = Application.start(
+                atDefaults(broker, "batch", "true", "failure-strategy", "dead-letter-queue"), Reader.class)) {
+            Reader reader = application.bean(Reader.class);
+            Message<Object> list = reader.next();
+            while (!list.getPayload().equals(List.of("healthy"))) {
+                assertThat(list.getPayload()).isEqualTo(List.of("healthy", "slow"));
+                Wait.result(list.nack(new SQLException("canceling statement due to statement timeout", "57014")));
+                list = reader.next();
+            }
         }
     }
 

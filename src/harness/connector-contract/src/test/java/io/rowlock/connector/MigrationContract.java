@@ -57,6 +57,7 @@ abstract class MigrationContract {
                     serde.equals(STRINGS) ? serde + (isIncoming ? "Deserializer" : "Serializer") : serde);
             if (isIncoming) {
                 config.put(prefix + "auto.offset.reset", "earliest");
+                config.put(prefix + "group.id", channel);
             }
         }
         return config;
@@ -85,6 +86,7 @@ abstract class MigrationContract {
         topics.write("topic", "backlog");
         Map<String, String> config = config(broker, STRINGS, "incoming.in");
         config.remove("mp.messaging.incoming.in.auto.offset.reset");
+        config.remove("mp.messaging.incoming.in.group.id");
         try (Application application = Application.start(config, Reader.class, Maps.class)) {
             assertThat(application.bean(Reader.class).acknowledge(1)).containsExactly("backlog");
             assertThat(topics.read("of-channel-map")).containsExactly("topic");

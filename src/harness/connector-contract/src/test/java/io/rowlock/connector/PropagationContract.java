@@ -79,6 +79,8 @@ abstract class PropagationContract {
                 dialect.connector(),
                 "mp.messaging.incoming.in.topic",
                 "from",
+                "mp.messaging.incoming.in.group.id",
+                "readers",
                 "mp.messaging.incoming.in.auto.offset.reset",
                 "earliest",
                 "mp.messaging.incoming.in.value.deserializer",

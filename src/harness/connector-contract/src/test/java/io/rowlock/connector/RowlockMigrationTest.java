@@ -43,6 +43,7 @@ class RowlockMigrationTest extends MigrationContract {
         Map<String, String> config = config(broker, STRINGS, "incoming.in");
         config.remove("mp.messaging.incoming.in.auto.offset.reset");
         config.put("kafka.auto.offset.reset", "earliest");
+        config.remove("mp.messaging.incoming.in.group.id");
         config.put("kafka.group.id", "billing");
         config.put("mp.messaging.connector.smallrye-kafka.isolation.level", "read_committed");
         try (LoggedWarnings log = new LoggedWarnings("io.rowlock.connector");

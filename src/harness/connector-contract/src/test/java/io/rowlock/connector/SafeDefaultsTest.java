@@ -12,6 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.clients.admin.Admin;
@@ -79,9 +80,9 @@ class SafeDefaultsTest {
         }
     }
 
-    /** The first offset is of Kafka's consumer, and the second of another member that has just started. */
+    /** The offset is of Kafka's consumer, of a member that has continued it, or of a member of a new group. */
     @ParameterizedTest
-    @CsvSource({"'', 0", "rowlock-keep, 1"})
+    @CsvSource({"'', 0", "rowlock:inherited-start, 0", "rowlock-keep, 1"})
     void aQuietPartitionKeepsTheStartOfItsGroup(String metadata, int replayed, EmbeddedBroker broker) throws Exception {
         Topics topics = new Topics(broker);
         topics.writeToAll("wide", 2, "history");
@@ -210,12 +211,8 @@ class SafeDefaultsTest {
                 .isEqualTo(GROUP);
         try (Admin admin = Admin.create(broker.clientProperties())) {
             ConfigResource letters = new ConfigResource(ConfigResource.Type.TOPIC, "dead-letter-topic-in");
-            assertThat(admin.describeConfigs(List.of(letters))
-                            .all()
-                            .get()
-                            .get(letters)
-                            .get("retention.ms")
-                            .value())
+            assertThat(admin.describeConfigs(List.of(letters)).all().get().get(letters))
+                    .extracting(config -> config.get("retention.ms").value())
                     .isEqualTo("-1");
         }
     }
@@ -233,10 +230,10 @@ class SafeDefaultsTest {
         }
         TopicPartition partition = new TopicPartition("topic", 0);
         try (Admin admin = Admin.create(broker.clientProperties())) {
-            OffsetAndMetadata last = admin.listConsumerGroupOffsets(GROUP)
+            OffsetAndMetadata last = Objects.requireNonNull(admin.listConsumerGroupOffsets(GROUP)
                     .partitionsToOffsetAndMetadata()
                     .get()
-                    .get(partition);
+                    .get(partition));
             assertThat(last.offset()).isEqualTo(5);
             commit(broker, partition, new OffsetAndMetadata(3, last.metadata()));
         }

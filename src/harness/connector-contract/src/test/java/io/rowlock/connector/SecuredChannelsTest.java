@@ -98,7 +98,7 @@ class SecuredChannelsTest {
         broker.clientProperties("alice").forEach((name, value) -> config.put("kafka." + name, value.toString()));
         config.put("mp.messaging.connector.rowlock.topic", topic);
         config.put("mp.messaging.incoming.in.connector", "rowlock");
-        config.put("mp.messaging.incoming.in.auto.offset.reset", "earliest");
+        config.put("mp.messaging.incoming.in.group.id", topic);
         config.put("mp.messaging.incoming.in.value.deserializer", MigrationContract.STRINGS + "Deserializer");
         config.put("mp.messaging.outgoing.out.connector", "rowlock");
         config.put("mp.messaging.outgoing.out.value.serializer", MigrationContract.STRINGS + "Serializer");

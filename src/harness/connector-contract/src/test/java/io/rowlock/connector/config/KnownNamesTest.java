@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class KnownNamesTest {
 
     /** Better than there: see docs/develop/from-smallrye.md. */
-    private static final Set<String> OTHER_DEFAULTS = Set.of("acks", "key.serializer", "key.deserializer");
+    private static final Set<String> OTHER_DEFAULTS =
+            Set.of("acks", "key.serializer", "key.deserializer", "auto.offset.reset", "propagate-record-key");
 
     private static Map<String, ConnectorAttribute> ours() {
         Map<String, ConnectorAttribute> ours = new HashMap<>();

@@ -91,7 +91,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         type = "string",
         direction = INCOMING_AND_OUTGOING,
         description =
-                "The library for JSON keys and payloads: `jackson` or `jsonb`. By default, Jackson if the application has it")
+                "The library for JSON keys and payloads: `jackson` or `jsonb`. By default, Jackson if the application has it. "
+                        + "Required if a payload has annotations of the other library")
 @ConnectorAttribute(
         name = "key.serializer",
         type = "string",
@@ -216,7 +217,8 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         defaultValue = "false",
         description =
                 "Whether records are written with `rowlock.produce` in the sender's SQL transaction, so that they "
-                        + "appear once if it commits and never otherwise. Needs the Quarkus extension, WildFly or Open Liberty")
+                        + "appear once if it commits and never otherwise. Needs the Quarkus extension, WildFly or Open Liberty. "
+                        + "Required if the application has an exactly-once channel")
 @ConnectorAttribute(
         name = "datasource",
         type = "string",
@@ -472,7 +474,7 @@ import org.eclipse.microprofile.reactive.messaging.spi.Connector;
         defaultValue = "false",
         description = "Whether the channel's `@Transactional` method advances the group's position with "
                 + "`rowlock.consume` in its own SQL transaction, so that each record takes effect once. Needs the "
-                + "Quarkus extension, WildFly or Open Liberty")
+                + "Quarkus extension, WildFly or Open Liberty. Required if the method writes to an outbox")
 @ConnectorAttribute(
         name = "failure-strategy",
         type = "string",

@@ -8,7 +8,9 @@ import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.spi.Bean;
 import jakarta.enterprise.inject.spi.BeanManager;
+import jakarta.inject.Inject;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.lang.reflect.ParameterizedType;
@@ -105,25 +107,40 @@ public final class ChannelSignatures {
         return types;
     }
 
-    /** The types of the fields and constructor parameters into which a channel is injected. */
+    /** The types of the fields and parameters into which a channel is injected. */
     public List<Type> injectedTypes(String channel) {
+        return injectedTypes(channel::equals);
+    }
+
+    /** Like {@link #injectedTypes(String)}, for all channels. */
+    List<Type> injectedTypes() {
+        return injectedTypes(channel -> true);
+    }
+
+    private List<Type> injectedTypes(Predicate<String> channels) {
         List<Type> types = new ArrayList<>();
         for (Bean<?> bean : beans.getBeans(Object.class, Any.Literal.INSTANCE)) {
-            Class<?> type = bean.getBeanClass();
-            members(type::getDeclaredFields)
-                    .filter(field -> isChannel(field, channel))
-                    .forEach(field -> types.add(field.getGenericType()));
-            members(type::getDeclaredConstructors)
-                    .flatMap(constructor -> Arrays.stream(constructor.getParameters()))
-                    .filter(parameter -> isChannel(parameter, channel))
-                    .forEach(parameter -> types.add(parameter.getParameterizedType()));
+            for (Class<?> type = bean.getBeanClass();
+                    type != null && type != Object.class;
+                    type = type.getSuperclass()) {
+                members(type::getDeclaredFields)
+                        .filter(field -> isChannel(field, channels))
+                        .forEach(field -> types.add(field.getGenericType()));
+                Stream.<Executable>concat(
+                                members(type::getDeclaredConstructors),
+                                members(type::getDeclaredMethods)
+                                        .filter(method -> method.isAnnotationPresent(Inject.class)))
+                        .flatMap(executable -> Arrays.stream(executable.getParameters()))
+                        .filter(parameter -> isChannel(parameter, channels))
+                        .forEach(parameter -> types.add(parameter.getParameterizedType()));
+            }
         }
         return types;
     }
 
-    private static boolean isChannel(AnnotatedElement element, String channel) {
+    private static boolean isChannel(AnnotatedElement element, Predicate<String> channels) {
         Channel annotation = element.getAnnotation(Channel.class);
-        return annotation != null && annotation.value().equals(channel);
+        return annotation != null && channels.test(annotation.value());
     }
 
     private @Nullable Parameter find(String channel, Class<?> wanted) {

@@ -2,6 +2,7 @@ package io.rowlock.connector.config;
 
 import io.rowlock.connector.KafkaTransactions;
 import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +15,7 @@ import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
 public final class Receivers {
 
     private static final Pattern STREAM =
-            Pattern.compile("[\\w.]*[.$](\\w*Multi|(Publisher|Processor|Subscriber)(Builder)?)(<.*)?");
+            Pattern.compile("[\\w.]*[.$](\\w*Multi|MultiSplitter|(Publisher|Processor|Subscriber)(Builder)?)(<.*)?");
     private static final Pattern MESSAGE = Pattern.compile("\\b(messaging\\.Message|\\w*KafkaRecord(Batch)?)\\b");
 
     private final String channel;
@@ -34,14 +35,20 @@ public final class Receivers {
         return methods.stream().anyMatch(Receivers::acknowledgesEarly) || hasInjectedPayloads();
     }
 
-    /** The standard's default for a method that turns payloads into a stream. */
+    /** The default for a method that returns a stream, unless it both takes and returns messages. */
     static boolean acknowledgesEarly(Method method) {
-        Type input =
-                method.getParameterCount() > 0 ? method.getGenericParameterTypes()[0] : method.getGenericReturnType();
-        return !method.isAnnotationPresent(Acknowledgment.class)
-                && !MethodChannels.outgoing(method).isEmpty()
-                && isStream(method.getGenericReturnType())
-                && !isMessage(input);
+        Type returned = method.getGenericReturnType();
+        if (method.isAnnotationPresent(Acknowledgment.class)
+                || MethodChannels.outgoing(method).isEmpty()
+                || !isStream(returned)) {
+            return false;
+        }
+        if (method.getParameterCount() == 0) {
+            return !(returned instanceof ParameterizedType processor
+                    && isMessage(processor.getActualTypeArguments()[0]));
+        }
+        Type input = method.getGenericParameterTypes()[0];
+        return !isMessage(input) || (isStream(input) && !isMessage(returned));
     }
 
     private boolean hasInjectedPayloads() {
@@ -61,27 +68,48 @@ public final class Receivers {
     /** The methods whose annotation accepts the loss of records in a crash. */
     public List<String> atMostOnceMethods() {
         return methods.stream()
-                .filter(method -> method.isAnnotationPresent(Acknowledgment.class)
-                        && method.getAnnotation(Acknowledgment.class).value() == Acknowledgment.Strategy.PRE_PROCESSING)
+                .filter(method -> hasStrategy(method, Acknowledgment.Strategy.PRE_PROCESSING))
                 .map(Method::getName)
                 .toList();
     }
 
-    /** The last channels that the results pass. Empty if results also leave through an injected stream, where nobody acknowledges them. */
-    public Set<String> lastChannels() {
-        return hasInjectedPayloads()
-                ? Set.of()
-                : outgoing()
-                        .filter(name -> signatures.incomingMethods(name).stream()
-                                        .anyMatch(method ->
-                                                MethodChannels.outgoing(method).isEmpty())
-                                || signatures.incomingMethods(name).isEmpty())
-                        .collect(Collectors.toSet());
+    /**
+     * The channels that carry results of early acknowledged records. A nack there does not reach the record.
+     *
+     * @param isEachMethodEarly whether the runtime acknowledges a record when any method returns
+     */
+    public Set<String> resultChannels(boolean isEachMethodEarly) {
+        return methods.stream()
+                .filter(method -> isEachMethodEarly || acknowledgesEarly(method))
+                .flatMap(method -> MethodChannels.outgoing(method).stream())
+                .flatMap(first -> Stream.concat(
+                        Stream.of(first),
+                        signatures.downstreamMethods(first).stream()
+                                .flatMap(method -> MethodChannels.outgoing(method).stream())))
+                .filter(name -> signatures.downstreamMethods(name).stream()
+                        .noneMatch(method -> hasStrategy(method, Acknowledgment.Strategy.NONE)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Those of the given channels from which results reach no further method's stream. Empty if an injected stream takes payloads. */
+    public Set<String> lastOf(Set<String> channels) {
+        return channels.stream()
+                .filter(name -> !hasInjectedPayloads()
+                        && signatures.incomingMethods(name).stream()
+                                .allMatch(method ->
+                                        MethodChannels.outgoing(method).isEmpty()))
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean hasStrategy(Method method, Acknowledgment.Strategy strategy) {
+        Acknowledgment annotation = method.getAnnotation(Acknowledgment.class);
+        return annotation != null && annotation.value() == strategy;
     }
 
     /** Whether the runtime acknowledges every message by itself, so that no ack waits for later records. */
     public boolean settleEachMessage() {
-        return injectedStreams().findAny().isEmpty()
+        return !methods.isEmpty()
+                && injectedStreams().findAny().isEmpty()
                 && methods.stream()
                         .allMatch(method -> method.getParameterCount() > 0
                                 && !method.isAnnotationPresent(Acknowledgment.class)
@@ -89,13 +117,13 @@ public final class Receivers {
                                 && !isMessage(method.getGenericParameterTypes()[0]));
     }
 
-    /** Whether a method takes messages in a bean that has {@link KafkaTransactions}, which commit their offsets. */
+    /** Whether a method takes messages, and the application has {@link KafkaTransactions}, which commit their offsets. */
     public boolean commitInTransactions() {
         return methods.stream()
-                .filter(method ->
-                        isMessage(method.getParameterCount() == 0 ? void.class : method.getGenericParameterTypes()[0]))
-                .flatMap(method -> ChannelSignatures.members(method.getDeclaringClass()::getDeclaredFields))
-                .anyMatch(field -> field.getType() == KafkaTransactions.class);
+                        .anyMatch(method ->
+                                method.getParameterCount() > 0 && isMessage(method.getGenericParameterTypes()[0]))
+                && signatures.injectedTypes().stream()
+                        .anyMatch(type -> type.getTypeName().startsWith(KafkaTransactions.class.getName()));
     }
 
     private static boolean isStream(Type type) {

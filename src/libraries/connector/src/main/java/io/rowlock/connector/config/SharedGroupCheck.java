@@ -17,7 +17,7 @@ public final class SharedGroupCheck {
     /** @param isChosen whether the channel itself names the group */
     private record Reader(
             String channel,
-            String brokers,
+            List<String> brokers,
             String group,
             boolean isChosen,
             Subscription topics,
@@ -30,16 +30,19 @@ public final class SharedGroupCheck {
         ConnectorAttributesIncomingConfiguration config =
                 new ConnectorAttributesIncomingConfiguration(resolved.config());
         String group = ChannelGroup.of(config, resolved.attributes()).orElse(null);
-        if (group == null) {
+        boolean needsNoGroup = config.getAssignSeek().isPresent()
+                && config.getCommitStrategy().filter("ignore"::equals).isPresent();
+        if (group == null || needsNoGroup) {
             return;
         }
         Reader added = new Reader(
                 TopicSelection.baseChannelName(config.getChannel()),
-                config.getBootstrapServers(),
+                TopicSelection.list(config.getBootstrapServers()),
                 group,
                 attributes.stream()
                         .anyMatch(each -> each.name().equals("group.id") && each.scope() == Attribute.Scope.CHANNEL),
-                TopicSelection.of(config, Set.of()),
+                TopicSelection.of(
+                        config, config.getDeadLetterQueueTopic().map(Set::of).orElse(Set.of())),
                 config.getDelayedRetryTopicTopics()
                         .filter(names -> config.getFailureStrategy().equals("delayed-retry-topic"))
                         .map(TopicSelection::list)
@@ -51,7 +54,7 @@ public final class SharedGroupCheck {
     private static void check(Reader first, Reader second) {
         if (first.channel().equals(second.channel())
                 || !first.group().equals(second.group())
-                || !first.brokers().equals(second.brokers())) {
+                || Collections.disjoint(first.brokers(), second.brokers())) {
             return;
         }
         if (!Collections.disjoint(first.retryTopics(), second.retryTopics())
@@ -93,6 +96,7 @@ public final class SharedGroupCheck {
         return names(one)
                 .filter(name -> names(other).anyMatch(name::equals)
                         || (other instanceof Subscription.Matching matching
+                                && !matching.except().contains(name)
                                 && matching.pattern().matcher(name).matches()))
                 .findAny();
     }

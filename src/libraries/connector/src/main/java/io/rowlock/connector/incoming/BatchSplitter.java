@@ -111,8 +111,9 @@ final class BatchSplitter {
                 .orElse(null);
     }
 
+    /** Repeated timeouts are counted for only one record of a batch, so the blame of any record stands for all. */
     private boolean split(List<AdmittedRecord> records, Throwable failure) {
-        if (records.size() == 1 || !records.stream().allMatch(each -> outcomes.blames(each, failure))) {
+        if (records.size() == 1 || records.stream().noneMatch(each -> outcomes.blames(each, failure))) {
             return false;
         }
         int half = records.size() / 2;

@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the channels whose records are acknowledged early with the last channels that their results pass. Thread-safe. */
+/** Connects the channels whose records are acknowledged early with the channels that their results pass. Thread-safe. */
 public final class EarlyAcks {
 
     private final Set<String> declared = ConcurrentHashMap.newKeySet();
-    private final Map<String, List<StreamResults>> byLastChannel = new ConcurrentHashMap<>();
+    private final Map<String, List<StreamResults>> byResultChannel = new ConcurrentHashMap<>();
 
     /** Declares a channel whose records the runtime acknowledges early, although its signatures do not show that. */
     public void declare(String channel) {
@@ -35,9 +35,9 @@ public final class EarlyAcks {
         if (!appliesTo(channel, receivers)) {
             return null;
         }
-        Set<String> last = receivers.lastChannels();
-        StreamResults results = new StreamResults(last, new SystemClock(), onFailure);
-        last.forEach(name -> byLastChannel
+        Set<String> watched = receivers.resultChannels(declared.contains(channel));
+        StreamResults results = new StreamResults(receivers.lastOf(watched), new SystemClock(), onFailure);
+        watched.forEach(name -> byResultChannel
                 .computeIfAbsent(name, any -> new CopyOnWriteArrayList<>())
                 .add(results));
         return results;
@@ -46,7 +46,7 @@ public final class EarlyAcks {
     /** Returns the messages of a channel, which report their end and their acks if they are results of early acknowledged records. */
     public Multi<? extends Message<?>> watch(String channel, Multi<? extends Message<?>> messages) {
         Multi<? extends Message<?>> watched = messages;
-        for (StreamResults results : byLastChannel.getOrDefault(channel, List.of())) {
+        for (StreamResults results : byResultChannel.getOrDefault(channel, List.of())) {
             watched = results.watch(channel, watched);
         }
         return watched;
@@ -59,7 +59,7 @@ public final class EarlyAcks {
 
             @Override
             public void onSubscribe(Flow.Subscription subscription) {
-                if (target == subscriber && byLastChannel.containsKey(channel)) {
+                if (target == subscriber && byResultChannel.containsKey(channel)) {
                     watch(channel, Multi.createFrom().<Message<?>>publisher(first -> target = first))
                             .subscribe(subscriber);
                 }

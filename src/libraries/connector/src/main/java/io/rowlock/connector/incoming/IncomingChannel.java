@@ -73,8 +73,6 @@ public final class IncomingChannel implements Inbound {
     /** The failure strategies that give a record up sooner or later. */
     private static final Set<String> GIVING_UP = Set.of("ignore", "dead-letter-queue", "delayed-retry-topic");
 
-    private static final ChannelSource.LazyMessage END = () -> Uni.createFrom().nullItem();
-
     private final ConnectorAttributesIncomingConfiguration config;
     private final Map<String, String> attributes;
     private final ApplicationBeans beans;
@@ -86,7 +84,7 @@ public final class IncomingChannel implements Inbound {
     /** Null unless the commits trail the acks. */
     private final @Nullable StreamResults results;
 
-    /** Ends the stream of messages, at the clean stop of a channel whose commits trail. */
+    /** Ends the stream of messages with its value, at the clean stop of a channel whose commits trail. */
     private final CompletableFuture<ChannelSource.LazyMessage> end = new CompletableFuture<>();
 
     private final Duration revokeTimeout;
@@ -108,8 +106,8 @@ public final class IncomingChannel implements Inbound {
     /** Guarded by this. */
     private boolean isClosing;
 
-    /** The last unacknowledged record that was logged. Confined to the client's event loop. */
-    private @Nullable DeliveredRecord lastWarned;
+    /** What was last logged as unacknowledged. Confined to the client's event loop. */
+    private @Nullable Object lastWarned;
 
     public IncomingChannel(
             Vertx vertx,
@@ -210,7 +208,7 @@ public final class IncomingChannel implements Inbound {
             RebalanceListener applicationListener) {
         String ownGroup = Objects.requireNonNull(consumer.group()).id();
         PositionHandler positions =
-                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, ownGroup, client, this::fail);
+                exactlyOnce == null ? null : new PositionHandler(exactlyOnce, consumer, client, this::fail);
         CommitStrategy strategy = positions == null ? configured : CommitStrategy.CUSTOM;
         CommitHandler handler = positions == null && strategy == CommitStrategy.CUSTOM
                 ? beans.commitHandlers(config.getCommitStrategy().orElseThrow()).create(name, ownGroup, attributes)
@@ -308,7 +306,7 @@ public final class IncomingChannel implements Inbound {
                 .withRequests(1)
                 .streams(messages, Multi.createFrom().completionStage(end.minimalCompletionStage()))
                 .select()
-                .first(message -> message != END)
+                .first(message -> message != end.getNow(null))
                 .onCancellation()
                 .invoke(() -> {
                     if (!end.isDone()) {
@@ -416,9 +414,13 @@ public final class IncomingChannel implements Inbound {
                 .toList();
         metrics.blocked(blockages);
         shared.meters().blocked(blockages);
+        boolean hasSlowResult =
+                results != null && !unackedWarningAge.isZero() && results.hasResultOlderThan(unackedWarningAge);
+        Object overdue =
+                slowest == null && hasSlowResult ? "a result of its stream, which holds back all commits," : slowest;
         String slow =
-                slowest == null ? null : slowest + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
-        if (slow != null && slowest != lastWarned) {
+                overdue == null ? null : overdue + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
+        if (overdue != null && !overdue.equals(lastWarned)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "Channel {0}: {1}; other records are still being delivered",
@@ -430,7 +432,7 @@ public final class IncomingChannel implements Inbound {
                 .findFirst()
                 .orElse(null);
         health.warning(blockages.isEmpty() ? (slow == null ? awaited : slow) : Blockage.describe(blockages));
-        lastWarned = slowest;
+        lastWarned = overdue;
     }
 
     @Override
@@ -458,7 +460,7 @@ public final class IncomingChannel implements Inbound {
         if (results == null || !results.canFinish() || !config.getGracefulShutdown() || revokeTimeout.isZero()) {
             return Uni.createFrom().voidItem();
         }
-        shared.context().execute(() -> end.complete(END));
+        shared.context().execute(() -> end.complete(() -> Uni.createFrom().nullItem()));
         return results.finished()
                 .ifNoItem()
                 .after(revokeTimeout)

@@ -101,6 +101,11 @@ final class StreamResults {
         return (oldest - limit < 0 ? oldest : limit) - TRAIL.toNanos();
     }
 
+    /** Whether a result has been unacknowledged for this long. It holds back all commits. */
+    synchronized boolean hasResultOlderThan(Duration age) {
+        return pending.values().stream().limit(1).anyMatch(since -> clock.monotonicNanos() - since >= age.toNanos());
+    }
+
     /** Whether the end of the stream can show that all records are processed. */
     synchronized boolean canFinish() {
         return hasLastChannels && unwatched.isEmpty() && brokenAtNanos == null;

@@ -3,6 +3,7 @@ package io.rowlock.connector.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.operators.multi.split.MultiSplitter;
 import io.smallrye.reactive.messaging.keyed.KeyedMulti;
 import java.lang.reflect.Method;
 import java.util.concurrent.Flow;
@@ -23,6 +24,18 @@ class ReceiversTest {
         @Outgoing("out")
         Multi<String> groupsByKey(KeyedMulti<String, String> payloads);
 
+        @Outgoing("out")
+        Multi<String> dropsTheMessages(Multi<Message<String>> messages);
+
+        @Outgoing("out")
+        Multi<Message<String>> keepsTheMessages(Multi<Message<String>> messages);
+
+        @Outgoing("out")
+        Flow.Processor<String, Message<String>> wrapsPayloads();
+
+        @Outgoing("out")
+        MultiSplitter<String, Thread.State> routes(Multi<String> payloads);
+
         @Acknowledgment(Acknowledgment.Strategy.PRE_PROCESSING)
         void optsIn(String payload);
 
@@ -42,6 +55,7 @@ class ReceiversTest {
         assertThat(Methods.class.getMethods())
                 .filteredOn(Receivers::acknowledgesEarly)
                 .extracting(Method::getName)
-                .containsExactlyInAnyOrder("splits", "mapsAStream", "groupsByKey");
+                .containsExactlyInAnyOrder(
+                        "splits", "mapsAStream", "groupsByKey", "dropsTheMessages", "wrapsPayloads", "routes");
     }
 }
