@@ -8,6 +8,9 @@ import io.rowlock.systemtest.process.CommandResult;
 import io.rowlock.systemtest.process.PostgresAccess;
 import io.rowlock.systemtest.process.RowlockProcess;
 import io.rowlock.systemtest.process.RunningCommand;
+import io.rowlock.systemtest.process.ShortLivedJvm;
+import io.rowlock.systemtest.release.ReleasedNode;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.wait.Wait;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -57,10 +60,13 @@ public record OutboxDatabase(PostgresAccess owner, PostgresAccess application) {
         return withApplication(admin, owner, name + "_app");
     }
 
-    /** Like {@link #create}, with the script of release 1.1.0. */
-    public static OutboxDatabase createWithFirstInbox(PostgresAccess admin, String name) {
+    /** Like {@link #create}, with a release's {@code install-sql}. */
+    public static OutboxDatabase createWithNodeOf(Release release, PostgresAccess admin, String name) {
         PostgresAccess owner = createEmpty(admin, name);
-        run(owner, ReleasedSql.upTo("table-4"));
+        List<String> command = new ArrayList<>(List.of("env", "PGPASSWORD=" + owner.password()));
+        command.addAll(ShortLivedJvm.command(
+                "-jar", ReleasedNode.jar(release).toString(), "install-sql", owner.url(), "--username", owner.user()));
+        CommandResult.of(command, "").expectSuccess();
         return withApplication(admin, owner, name + "_app");
     }
 

@@ -7,6 +7,7 @@ import jakarta.transaction.Transactional;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 
@@ -71,6 +72,13 @@ public class Bookings {
     void onceLetters(String payment) {
         Booking.store("once-letters", payment);
         failIfInvalid(payment);
+    }
+
+    @Incoming("once-list-letters")
+    @Transactional
+    void onceListLetters(List<String> payments) {
+        payments.forEach(payment -> Booking.store("once-list-letters", payment));
+        payments.forEach(this::failIfInvalid);
     }
 
     @Incoming("once-delayed")

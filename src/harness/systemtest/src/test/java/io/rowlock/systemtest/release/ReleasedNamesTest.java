@@ -58,6 +58,12 @@ class ReleasedNamesTest {
             BROKER + "log.roll.ms", "604800000",
             BROKER + "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
 
+    /** The changelog has each of these. Others follow the broker settings that this test gives. */
+    private static final Map<String, String> CHANGED_GROUP_DEFAULTS = Map.of(
+            "errors.deadletterqueue.copy.record.enable", "true",
+            "share.auto.offset.reset", "earliest",
+            "share.isolation.level", "read_committed");
+
     private final PostgresServer postgres = PostgresServer.start(TestServers.freshHome("released-names-database"));
     private final OutboxDatabase application = OutboxDatabase.create(postgres.access(), "extra");
     private final RowlockProcess node = TestServers.node("released-names", everySetting());
@@ -144,6 +150,7 @@ class ReleasedNamesTest {
             settings.keySet()
                     .removeIf(name -> name.startsWith("confluent.")
                             || name.endsWith(".schema.validation")
+                            || name.startsWith("retention.consumers")
                             || name.equals("deletion.protection")
                             || name.equals("remote.log.outage.policy"));
             Config defaults = describe(admin, new ConfigResource(ConfigResource.Type.TOPIC, "defaults-" + release));
@@ -157,6 +164,7 @@ class ReleasedNamesTest {
         try (Admin admin = admin()) {
             ConfigResource group = new ConfigResource(ConfigResource.Type.GROUP, "defaults");
             Map<String, String> settings = released(release, "group-settings.txt");
+            settings.replaceAll(CHANGED_GROUP_DEFAULTS::getOrDefault);
             Config defaults = describe(admin, group);
             for (Map.Entry<String, String> setting : settings.entrySet()) {
                 // As in Kafka, an internal setting is listed only while it is set.

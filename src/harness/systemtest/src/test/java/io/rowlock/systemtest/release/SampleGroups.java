@@ -101,7 +101,7 @@ final class SampleGroups {
         for (String protocol : PROTOCOLS) {
             assertThat(consumeUntil(protocol, NEW)).as(protocol).containsExactly(NEW);
         }
-        assertThat(shareUntil(NEW)).containsOnly("released", NEW);
+        assertThat(shareUntil("released", NEW)).containsOnly("released", NEW);
         assertThat(streamUntil(NEW)).containsExactly(NEW);
     }
 
@@ -124,16 +124,18 @@ final class SampleGroups {
         return values;
     }
 
-    private List<String> shareUntil(String last) {
+    private List<String> shareUntil(String... awaited) {
         List<String> values = new ArrayList<>();
         try (ShareConsumer<String, String> consumer = shareConsumer(EMPTY)) {
-            Wait.await("the share group receives " + last).pollInSameThread().until(() -> {
-                for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
-                    values.add(record.value());
-                    consumer.acknowledge(record, acknowledgement(record.value()));
-                }
-                return values.contains(last);
-            });
+            Wait.await("the share group receives " + List.of(awaited))
+                    .pollInSameThread()
+                    .until(() -> {
+                        for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
+                            values.add(record.value());
+                            consumer.acknowledge(record, acknowledgement(record.value()));
+                        }
+                        return values.containsAll(List.of(awaited));
+                    });
             assertThat(consumer.commitSync().values()).allMatch(failure -> failure.isEmpty());
         }
         return values;

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -29,8 +30,7 @@ class OrdinaryYearTest extends Year {
 
     @Test
     @Order(1)
-    void aRestartBeforeTheFirstRecordOutlastsTheRetentionOfOffsets() throws Exception {
-        String firstRun = services.get(0).output();
+    void aStopOutlastsTheRetentionOfOffsets() throws Exception {
         stopAll();
         payments.send(20);
         Clients.done(site.admin
@@ -42,11 +42,12 @@ class OrdinaryYearTest extends Year {
                 "UPDATE rowlock.committed_offset SET committed_at = committed_at - interval '30 days'");
         site.metadata.await("SELECT group_id FROM rowlock.v_committed_offsets WHERE group_id = 'abandoned'");
 
-        assertThat(firstRun).contains("Group plain-fail has no offset in payments-0", "leaves out up to 1 earlier");
         for (Subscriber each : services.get(0).subscribers) {
-            assertThat(each.booked())
-                    .as("the history that %s has booked", each.name())
-                    .isEmpty();
+            if (!each.isInbox()) {
+                assertThat(Clients.committed(site.admin, each.name()))
+                        .as("the offsets of %s", each.name())
+                        .hasSize(2);
+            }
         }
     }
 
@@ -177,6 +178,15 @@ class OrdinaryYearTest extends Year {
                                             case 3 -> "transaction is aborted";
                                             default -> "Payment " + payment + " is invalid";
                                         })));
+        site.awaitProblems("unhandled-dead-letters");
+        Clients.done(site.admin
+                .deleteRecords(subscribers().stream()
+                        .filter(Subscriber::hasDeadLetters)
+                        .collect(Collectors.toMap(
+                                each -> new TopicPartition(each.deadLetterTopic(), 0),
+                                each -> RecordsToDelete.beforeOffset(-1))))
+                .all());
+        payments.beginEvent();
     }
 
     /** Gives the positions an epoch of which the leader has no record, as they have after an unclean election. */
@@ -245,5 +255,12 @@ class OrdinaryYearTest extends Year {
             site.rowlock("topic alter payments --delete-config retention.ms --delete-config retention.consumers")
                     .expectSuccess();
         }
+    }
+
+    @Test
+    @Order(13)
+    void aProducersTransactionIsAborted() {
+        payments.sendAborted(100);
+        payments.sendTo(0, 5);
     }
 }

@@ -31,6 +31,9 @@ final class Payments {
     /** Those of the current event that were not deleted on purpose. */
     private final Set<Long> due = new TreeSet<>();
 
+    /** Those that nobody must book, of all events. */
+    private final Set<Long> aborted = new HashSet<>();
+
     private long next = 1;
 
     Payments(Site site) {
@@ -68,6 +71,20 @@ final class Payments {
         return send(one, number -> 0);
     }
 
+    /** Sends payments to partition 0 in a Kafka transaction, and aborts that. */
+    void sendAborted(int count) {
+        List<Long> numbers = numbers(count, 1);
+        due.removeAll(numbers);
+        aborted.addAll(numbers);
+        try (Producer<byte[], byte[]> producer =
+                Clients.producer(site.cluster, Map.of("transactional.id", "checkout"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            send(producer, numbers, number -> 0);
+            producer.abortTransaction();
+        }
+    }
+
     void sendThroughOutbox() {
         site.shop.run("SELECT rowlock.produce('payments', '%1$s'::text, '%1$s'::text)"
                 .formatted(numbers(1, 1).get(0)));
@@ -88,14 +105,18 @@ final class Payments {
     /** Returns the last offset. */
     private long send(List<Long> numbers, Function<Long, Integer> partition) {
         try (Producer<byte[], byte[]> producer = Clients.producer(site.cluster, Map.of())) {
-            List<Future<RecordMetadata>> sent = new ArrayList<>();
-            for (Long number : numbers) {
-                byte[] text = number.toString().getBytes(UTF_8);
-                sent.add(producer.send(new ProducerRecord<>(Site.TOPIC, partition.apply(number), text, text)));
-            }
-            sent.forEach(Clients::done);
-            return Clients.get(sent.get(sent.size() - 1)).offset();
+            return send(producer, numbers, partition);
         }
+    }
+
+    private static long send(Producer<byte[], byte[]> producer, List<Long> numbers, Function<Long, Integer> partition) {
+        List<Future<RecordMetadata>> sent = new ArrayList<>();
+        for (Long number : numbers) {
+            byte[] text = number.toString().getBytes(UTF_8);
+            sent.add(producer.send(new ProducerRecord<>(Site.TOPIC, partition.apply(number), text, text)));
+        }
+        sent.forEach(Clients::done);
+        return Clients.get(sent.get(sent.size() - 1)).offset();
     }
 
     /** The payments of this event that a subscriber has yet to book. */
@@ -110,8 +131,9 @@ final class Payments {
     void assertNoWrongBooking(Subscriber subscriber) throws SQLException {
         Set<Long> seen = new HashSet<>();
         assertThat(subscriber.booked())
-                .as("the repeated or invalid bookings of %s", subscriber.name())
+                .as("the repeated, aborted or invalid bookings of %s", subscriber.name())
                 .filteredOn(each -> (!seen.add(each) && !subscriber.mayRepeat())
+                        || aborted.contains(each)
                         || (each < 0 && subscriber.rejectsInvalidPayments()))
                 .isEmpty();
     }

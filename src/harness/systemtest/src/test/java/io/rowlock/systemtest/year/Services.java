@@ -13,9 +13,11 @@ import io.rowlock.testkit.project.ProjectLayout;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,11 @@ import java.util.stream.Stream;
 record Services(Site site) {
 
     Service quarkus(String name, String... options) {
+        return quarkus(name, ProjectLayout::yearAppJar, options);
+    }
+
+    /** @param jar is called at each start */
+    Service quarkus(String name, Supplier<Path> jar, String... options) {
         int port = FreePorts.take();
         List<Subscriber> channels = inShop(
                 "plain-fail",
@@ -32,6 +39,7 @@ record Services(Site site) {
                 "once-fail",
                 "once-ignore",
                 "once-letters",
+                "once-list-letters",
                 "once-delayed",
                 "inbox-letters");
         channels.add(Subscriber.of("once-cluster", site.metadata));
@@ -43,13 +51,15 @@ record Services(Site site) {
         command.addAll(datasource("quarkus.datasource.", "jdbc.url", site.shop));
         command.addAll(datasource("quarkus.datasource.cluster.", "jdbc.url", site.metadata));
         command.addAll(List.of(options));
-        command.addAll(List.of("-jar", ProjectLayout.yearAppJar().toString()));
+        command.add("-jar");
         return new Service(
                 name,
                 site.home,
                 channels,
                 URI.create("http://127.0.0.1:" + port + "/q/health/live"),
-                () -> RunningCommand.start(command));
+                () -> RunningCommand.start(
+                        Stream.concat(command.stream(), Stream.of(jar.get().toString()))
+                                .toList()));
     }
 
     Service spring() {

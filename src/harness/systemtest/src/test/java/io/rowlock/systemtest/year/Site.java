@@ -46,7 +46,7 @@ final class Site implements AutoCloseable {
     /** @param released whether the nodes and the SQL of the attached database are those of the newest release */
     Site(Map<String, String> settingsOfFirstNode, boolean released) throws IOException {
         shop = released
-                ? OutboxDatabase.createWithFirstInbox(shopServer.access(), "shop")
+                ? OutboxDatabase.createWithNodeOf(Release.newest(), shopServer.access(), "shop")
                 : OutboxDatabase.create(shopServer.access(), "shop");
         settings = Map.of(
                 "rowlock.outbox.sources.shop.url",

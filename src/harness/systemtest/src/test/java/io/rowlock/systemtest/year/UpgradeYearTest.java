@@ -1,11 +1,16 @@
 package io.rowlock.systemtest.year;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.rowlock.sql.InstallScript;
 import io.rowlock.systemtest.Clients;
 import io.rowlock.systemtest.process.RowlockProcess;
+import io.rowlock.systemtest.release.ReleasedNode;
 import io.rowlock.testkit.project.ProjectLayout;
+import io.rowlock.testkit.project.Release;
 import io.rowlock.testkit.tier.LongTier;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +18,20 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
-/** A year that begins with the nodes and the SQL of the newest release. The applications are upgraded first, as the manual advises. */
+/**
+ * A year that begins with the nodes, the SQL and the libraries of the newest release. The service is upgraded first, as the manual
+ * advises, and needs no further setting for that.
+ */
 @LongTier
 class UpgradeYearTest extends Year {
+
+    private Path service = ReleasedNode.application(Release.newest(), "year-app");
+
+    /** The release's channels start at the end, and the upgrade must not go back to this payment. */
+    @Override
+    void sendHistory() {
+        payments.sendExpendable();
+    }
 
     @Override
     Site createSite() throws IOException {
@@ -24,15 +40,23 @@ class UpgradeYearTest extends Year {
 
     @Override
     List<Service> install(Services catalog) throws IOException {
-        List<Service> all = new ArrayList<>(List.of(catalog.quarkus("quarkus")));
+        List<Service> all = new ArrayList<>(List.of(catalog.quarkus("quarkus", () -> service)));
         all.addAll(catalog.python());
         return all;
     }
 
     @Test
     @Order(1)
-    void aDeploymentInterruptsABacklog() throws Throwable {
+    void theServiceIsUpgradedDuringABacklog() throws Throwable {
+        payments.sendTo(0, 5);
+        account();
         duringBacklog(60, this::stopAll);
+        service = ProjectLayout.yearAppJar();
+        startAll();
+        account();
+        for (Subscriber each : services.get(0).subscribers) {
+            assertThat(each.booked()).as(each.name()).hasSize(65).doesNotHaveDuplicates();
+        }
     }
 
     @Test

@@ -52,7 +52,7 @@ abstract class Year {
         subscribers().stream()
                 .filter(Subscriber::hasDeadLetters)
                 .forEach(each -> site.createTopic(each.deadLetterTopic(), 1));
-        payments.sendExpendable();
+        sendHistory();
         startAll();
         for (Subscriber each : subscribers()) {
             if (!each.name().startsWith("python")) {
@@ -71,6 +71,12 @@ abstract class Year {
                                 .isTrue());
             }
         }
+        account();
+    }
+
+    /** The producer is deployed first. Partition 1 stays quiet. */
+    void sendHistory() {
+        payments.sendTo(0, 10);
     }
 
     @AfterAll
