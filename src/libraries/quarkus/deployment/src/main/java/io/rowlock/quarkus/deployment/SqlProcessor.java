@@ -6,10 +6,8 @@ import io.quarkus.deployment.Capabilities;
 import io.quarkus.deployment.Capability;
 import io.quarkus.deployment.annotations.BuildProducer;
 import io.quarkus.deployment.annotations.BuildStep;
-import io.quarkus.deployment.builditem.CombinedIndexBuildItem;
 import io.quarkus.deployment.builditem.GeneratedResourceBuildItem;
 import io.quarkus.deployment.builditem.LaunchModeBuildItem;
-import io.quarkus.deployment.builditem.nativeimage.ReflectiveClassBuildItem;
 import io.rowlock.quarkus.runtime.sql.DevDatabase;
 import io.rowlock.quarkus.runtime.sql.OutboxEmitters;
 import io.rowlock.quarkus.runtime.sql.ReactiveMethodInterceptor;
@@ -89,20 +87,6 @@ public class SqlProcessor {
             Class<? extends Annotation> binding, Predicate<MethodInfo> methods) {
         return new AnnotationsTransformerBuildItem(
                 AnnotationTransformation.forMethods().whenMethod(methods).transform(method -> method.add(binding)));
-    }
-
-    /** The connector checks the annotations of these methods at the start. */
-    @BuildStep
-    List<ReflectiveClassBuildItem> transactionalMethods(CombinedIndexBuildItem index) {
-        return INCOMING.stream()
-                .flatMap(name -> index.getIndex().getAnnotations(name).stream())
-                .map(annotation -> annotation.target().asMethod())
-                .filter(method -> isTransactionalIncoming(method) || isReactiveIncoming(method))
-                .map(method -> ReflectiveClassBuildItem.builder(
-                                method.declaringClass().name().toString())
-                        .queryMethods()
-                        .build())
-                .toList();
     }
 
     private static boolean isReactiveIncoming(MethodInfo method) {
