@@ -1,5 +1,6 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.Positions;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
@@ -43,7 +44,9 @@ interface ConsumerWrapper {
             }
             Consumer<?, ?> created = (Consumer<?, ?>) Objects.requireNonNull(
                     ReflectionUtils.invokeMethod(method, factory, arguments[0], arguments[1], arguments[2], overrides));
-            Consumer<?, ?> consumer = resets ? proxy(Consumer.class, new ResettingConsumer(created, start)) : created;
+            Consumer<?, ?> consumer = resets
+                    ? proxy(Consumer.class, new ResettingConsumer(created, start, wrapper == null ? "" : Positions.TAG))
+                    : created;
             return wrapper == null ? consumer : proxy(Consumer.class, wrapper.wrap(factory, consumer, settings));
         });
     }

@@ -36,12 +36,16 @@ enum FirstStart {
         };
     }
 
-    /** Returns those of the topics in which the consumer's group has an offset. */
-    static Set<String> topicsWithOffsets(Consumer<?, ?> consumer, Collection<String> topics) {
-        Set<TopicPartition> partitions = topics.stream()
+    static Set<TopicPartition> partitionsOf(Consumer<?, ?> consumer, Collection<String> topics) {
+        return topics.stream()
                 .flatMap(topic -> consumer.partitionsFor(topic).stream())
                 .map(each -> new TopicPartition(each.topic(), each.partition()))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns those of the topics in which the consumer's group has an offset. */
+    static Set<String> topicsWithOffsets(Consumer<?, ?> consumer, Collection<String> topics) {
+        Set<TopicPartition> partitions = partitionsOf(consumer, topics);
         Set<String> found = new HashSet<>();
         if (!partitions.isEmpty()) {
             consumer.committed(partitions).forEach((id, offset) -> {

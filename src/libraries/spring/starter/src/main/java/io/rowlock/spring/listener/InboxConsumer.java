@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -159,9 +158,7 @@ final class InboxConsumer implements InvocationHandler {
     }
 
     private Map<Integer, Long> starts() {
-        Set<TopicPartition> partitions = consumer.partitionsFor(inbox.topic()).stream()
-                .map(each -> new TopicPartition(each.topic(), each.partition()))
-                .collect(Collectors.toSet());
+        Set<TopicPartition> partitions = FirstStart.partitionsOf(consumer, List.of(inbox.topic()));
         Map<Integer, Long> starts = new HashMap<>();
         if (firstStart == FirstStart.LATEST
                 || (firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS

@@ -2,6 +2,7 @@ package io.rowlock.spring.listener;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,9 +16,13 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.LogTruncationException;
 import org.apache.kafka.clients.consumer.NoOffsetForPartitionException;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.WakeupException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,7 +39,12 @@ final class ResettingConsumer implements InvocationHandler {
     private final FirstStart firstStart;
     private final long startedAtMillis = System.currentTimeMillis();
 
-    private @Nullable Pattern subscribedPattern;
+    private final String commitMetadata;
+
+    /** The container's call of {@code subscribe}, which waits for the first poll. */
+    private @Nullable Subscription pending;
+
+    private record Subscription(Method method, List<Object> arguments) {}
 
     /**
      * The topics in which the group had an offset before this consumer joined it. A later check could find the first commit of another
@@ -42,18 +52,22 @@ final class ResettingConsumer implements InvocationHandler {
      */
     private @Nullable Set<String> knownTopics;
 
-    ResettingConsumer(Consumer<?, ?> consumer, FirstStart firstStart) {
+    ResettingConsumer(Consumer<?, ?> consumer, FirstStart firstStart, String commitMetadata) {
+        this.commitMetadata = commitMetadata;
         this.consumer = consumer;
         this.firstStart = firstStart;
     }
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) {
-        if (method.getName().equals("subscribe") && arguments[0] instanceof Pattern pattern) {
-            subscribedPattern = pattern;
-        } else if (method.getName().equals("poll") && firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS) {
+        if (firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS && method.getName().equals("subscribe")) {
+            pending = new Subscription(method, List.of(arguments));
+            return null;
+        }
+        if (pending != null && method.getName().equals("poll")) {
             try {
-                knownTopics();
+                subscribe(pending);
+                pending = null;
             } catch (TimeoutException e) {
                 LOG.warn(group() + " cannot read its offsets, and retries: " + e.getMessage());
                 return ConsumerRecords.empty();
@@ -77,16 +91,49 @@ final class ResettingConsumer implements InvocationHandler {
         }
     }
 
+    private void subscribe(Subscription subscription) {
+        Object selector = subscription.arguments().get(0);
+        List<String> topics = selector instanceof Collection<?> names
+                ? names.stream().map(Object::toString).toList()
+                : consumer.listTopics().keySet().stream()
+                        .filter((selector instanceof Pattern pattern ? pattern : Pattern.compile(selector.toString()))
+                                .asMatchPredicate())
+                        .toList();
+        Set<String> known = FirstStart.topicsWithOffsets(consumer, topics);
+        commitStarts(topics.stream().filter(topic -> !known.contains(topic)).toList());
+        knownTopics = known;
+        ReflectionUtils.invokeMethod(
+                subscription.method(), consumer, subscription.arguments().toArray());
+    }
+
+    /**
+     * Gives all partitions of new topics an offset at once. Otherwise one member could commit its start while another fails to, and a third
+     * that takes over would skip the backlog. The coordinator accepts this only for an empty group, so it overwrites no member's progress.
+     */
+    private void commitStarts(List<String> topics) {
+        Set<TopicPartition> partitions = FirstStart.partitionsOf(consumer, topics);
+        if (partitions.isEmpty()) {
+            return;
+        }
+        Map<TopicPartition, OffsetAndMetadata> starts = new HashMap<>();
+        consumer.beginningOffsets(partitions)
+                .forEach((id, first) -> starts.put(id, new OffsetAndMetadata(first, commitMetadata)));
+        try {
+            consumer.commitSync(starts);
+        } catch (KafkaException e) {
+            if (e instanceof WakeupException || e instanceof InterruptException) {
+                throw e;
+            }
+            LOG.debug(group() + " commits its starts in " + topics + " when their partitions are assigned", e);
+        }
+    }
+
+    /** A consumer that assigns its partitions itself checks them at its first reset. */
     private Set<String> knownTopics() {
         if (knownTopics == null) {
-            Set<String> topics = new HashSet<>(consumer.subscription());
-            consumer.assignment().forEach(id -> topics.add(id.topic()));
-            if (subscribedPattern != null) {
-                consumer.listTopics().keySet().stream()
-                        .filter(subscribedPattern.asMatchPredicate())
-                        .forEach(topics::add);
-            }
-            knownTopics = FirstStart.topicsWithOffsets(consumer, topics);
+            knownTopics = FirstStart.topicsWithOffsets(
+                    consumer,
+                    consumer.assignment().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
         }
         return knownTopics;
     }

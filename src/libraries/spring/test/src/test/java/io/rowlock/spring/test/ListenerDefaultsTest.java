@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -34,6 +38,7 @@ import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.ConsumerAwareRebalanceListener;
 import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.support.KafkaHeaders;
@@ -81,7 +86,21 @@ class ListenerDefaultsTest {
         return values;
     }
 
-    static class Starting {
+    static class Starting implements ConsumerAwareRebalanceListener {
+        /** A member that starts late must find an offset in every partition of a new group, or in none. */
+        @Override
+        public void onPartitionsAssigned(Consumer<?, ?> consumer, Collection<TopicPartition> partitions) {
+            if (consumer.groupMetadata().groupId().equals("new-once")) {
+                received("offsets at assignment")
+                        .add(Long.toString(consumer
+                                .committed(Set.of(new TopicPartition("history", 0), new TopicPartition("history", 1)))
+                                .values()
+                                .stream()
+                                .filter(Objects::nonNull)
+                                .count()));
+            }
+        }
+
         @KafkaListener(groupId = "new-plain", topics = "history", concurrency = "2")
         @KafkaListener(groupId = "new-pattern", topicPattern = "histor.")
         @KafkaListener(groupId = "old-plain", topics = "history")
@@ -136,6 +155,7 @@ class ListenerDefaultsTest {
             for (String group : List.of("new-plain", "new-pattern", "new-once", "new-inbox")) {
                 assertReceived(group, "backlog", "quiet", "end 0", "end 1");
             }
+            assertThat(received("offsets at assignment")).containsOnly("2");
             old.forEach(group -> assertReceived(group, "backlog", "end 0", "end 1"));
             assertReceived(TEMPORARY, "end 0", "end 1");
             assertReceived("latest", "end 0", "end 1");
