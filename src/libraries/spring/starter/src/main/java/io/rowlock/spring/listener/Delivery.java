@@ -43,6 +43,7 @@ final class Delivery {
     }
 
     private final PositionStore store;
+    private final boolean hasSeveralRecords;
     private final Supplier<Claim> claims;
 
     private boolean isCommitted;
@@ -58,7 +59,8 @@ final class Delivery {
     private @Nullable Throwable failure;
 
     /** @param claims claims the records in the current transaction */
-    Delivery(PositionStore store, Supplier<Claim> claims) {
+    Delivery(PositionStore store, int records, Supplier<Claim> claims) {
+        this.hasSeveralRecords = records > 1;
         this.store = store;
         this.claims = claims;
     }
@@ -108,11 +110,20 @@ final class Delivery {
         try {
             result = method.proceed();
         } catch (Throwable e) {
-            if (commitsDespite.test(e)) {
+            boolean keepsWork = commitsDespite.test(e);
+            if (keepsWork && !hasSeveralRecords) {
                 prepareCommit(status);
-            } else {
-                rollbackCause = e;
-                status.setRollbackOnly();
+                throw e;
+            }
+            rollbackCause = e;
+            status.setRollbackOnly();
+            if (keepsWork) {
+                // A commit would pass the records that the method has not reached, so the batch is delivered in parts.
+                claim = Claim.PARTLY_PROCESSED;
+            } else if (claim == null) {
+                // The method may have failed on its own work from an earlier delivery, such as a unique key.
+                store.discardWork();
+                claim(status);
             }
             throw e;
         }

@@ -93,6 +93,7 @@ final class ExactlyOnceListener {
         inLockOrder.putAll(Batches.byPartition(records));
         AtomicBoolean isRouted = new AtomicBoolean();
         Delivery delivery = transaction.deliver(
+                records.size(),
                 () -> {
                     isRouted.set(store.isInOtherDatabase());
                     return advance(positions, inLockOrder, isRouted.get());

@@ -1,6 +1,8 @@
 package io.rowlock.spring.listener;
 
+import io.rowlock.positions.Positions;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -43,17 +45,25 @@ enum FirstStart {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns those of the topics in which the consumer's group has an offset. */
-    static Set<String> topicsWithOffsets(Consumer<?, ?> consumer, Collection<String> topics) {
+    /** Returns the metadata of the offsets that the consumer's group has in the topics, by topic. */
+    static Map<String, Set<String>> commitMetadata(Consumer<?, ?> consumer, Collection<String> topics) {
         Set<TopicPartition> partitions = partitionsOf(consumer, topics);
-        Set<String> found = new HashSet<>();
+        Map<String, Set<String>> found = new HashMap<>();
         if (!partitions.isEmpty()) {
             consumer.committed(partitions).forEach((id, offset) -> {
                 if (offset != null) {
-                    found.add(id.topic());
+                    found.computeIfAbsent(id.topic(), any -> new HashSet<>()).add(offset.metadata());
                 }
             });
         }
         return found;
+    }
+
+    /** An exactly-once listener stores a start in every partition. Where it has committed, a partition without an offset is new. */
+    static Set<String> withSkippedHistory(Map<String, Set<String>> commitMetadata) {
+        return commitMetadata.entrySet().stream()
+                .filter(topic -> !topic.getValue().contains(Positions.TAG))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
     }
 }

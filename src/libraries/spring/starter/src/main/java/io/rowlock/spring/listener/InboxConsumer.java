@@ -162,7 +162,7 @@ final class InboxConsumer implements InvocationHandler {
         Map<Integer, Long> starts = new HashMap<>();
         if (firstStart == FirstStart.LATEST
                 || (firstStart == FirstStart.EARLIEST_IN_NEW_TOPICS
-                        && !FirstStart.topicsWithOffsets(consumer, List.of(inbox.topic()))
+                        && !FirstStart.withSkippedHistory(FirstStart.commitMetadata(consumer, List.of(inbox.topic())))
                                 .isEmpty())) {
             consumer.endOffsets(partitions).forEach((id, end) -> starts.put(id.partition(), end));
         }
@@ -195,7 +195,7 @@ final class InboxConsumer implements InvocationHandler {
     /** Runs the listener in the transaction that takes the current record. Throws only if the record may be at fault. */
     void process(Runnable listener) {
         InboxRecord record = Objects.requireNonNull(claim());
-        Delivery delivery = transaction.deliver(() -> take(record), listener);
+        Delivery delivery = transaction.deliver(1, () -> take(record), listener);
         switch (delivery.outcome(SqlFailures::isTransient)) {
             case COMMITTED -> {
                 if (delivery.hasThrown()) {

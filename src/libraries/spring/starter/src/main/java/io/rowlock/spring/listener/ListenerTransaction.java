@@ -99,8 +99,8 @@ final class ListenerTransaction {
     }
 
     /** Calls the listener, and runs {@code claims} in each transaction of its method. Throws only errors. */
-    Delivery deliver(Supplier<Claim> claims, Runnable listener) {
-        Delivery delivery = new Delivery(store, claims);
+    Delivery deliver(int records, Supplier<Claim> claims, Runnable listener) {
+        Delivery delivery = new Delivery(store, records, claims);
         TransactionTemplate own = ownTransactions;
         if (own != null) {
             Delivery.Step<RuntimeException> method = () -> {

@@ -96,6 +96,14 @@ final class PositionStore {
         run(session -> session.test("SELECT true"));
     }
 
+    /** Rolls back the current transaction's statements, and keeps its connection. */
+    void discardWork() {
+        jdbc.execute((Connection connection) -> {
+            connection.rollback();
+            return true;
+        });
+    }
+
     /** Runs {@code work} in the current transaction. */
     <T> T run(SqlWork<T> work) {
         return Objects.requireNonNull(jdbc.execute((Connection connection) -> JdbcSession.run(connection, work)));

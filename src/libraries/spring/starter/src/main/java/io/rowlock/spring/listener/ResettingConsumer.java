@@ -99,9 +99,9 @@ final class ResettingConsumer implements InvocationHandler {
                         .filter((selector instanceof Pattern pattern ? pattern : Pattern.compile(selector.toString()))
                                 .asMatchPredicate())
                         .toList();
-        Set<String> known = FirstStart.topicsWithOffsets(consumer, topics);
-        commitStarts(topics.stream().filter(topic -> !known.contains(topic)).toList());
-        knownTopics = known;
+        Map<String, Set<String>> known = FirstStart.commitMetadata(consumer, topics);
+        commitStarts(topics.stream().filter(topic -> !known.containsKey(topic)).toList());
+        knownTopics = FirstStart.withSkippedHistory(known);
         ReflectionUtils.invokeMethod(
                 subscription.method(), consumer, subscription.arguments().toArray());
     }
@@ -131,9 +131,9 @@ final class ResettingConsumer implements InvocationHandler {
     /** A consumer that assigns its partitions itself checks them at its first reset. */
     private Set<String> knownTopics() {
         if (knownTopics == null) {
-            knownTopics = FirstStart.topicsWithOffsets(
+            knownTopics = FirstStart.withSkippedHistory(FirstStart.commitMetadata(
                     consumer,
-                    consumer.assignment().stream().map(TopicPartition::topic).collect(Collectors.toSet()));
+                    consumer.assignment().stream().map(TopicPartition::topic).collect(Collectors.toSet())));
         }
         return knownTopics;
     }

@@ -167,23 +167,31 @@ class AdviceTest {
         }
 
         @KafkaListener(id = "lazy", topics = "lazy", batch = "true")
-        @Transactional
+        @Transactional(noRollbackFor = UnsupportedOperationException.class)
         public void on(List<String> values) {
             AdvisedApplication.TENANT.set("database");
             try {
-                values.forEach(value -> jdbc.update("INSERT INTO note (text) VALUES (?)", "lazy " + value));
+                for (String value : values) {
+                    jdbc.update("INSERT INTO note (text) VALUES (?)", "lazy " + value);
+                    if (value.equals("kept")) {
+                        throw new UnsupportedOperationException();
+                    }
+                }
             } finally {
                 AdvisedApplication.TENANT.remove();
             }
         }
     }
 
-    /** The tenant's position is that of a crash between its commit and that of the default database. */
+    /** The tenant's position is that of a crash between its commit and that of the default database. The exception must not pass the last record. */
     @Test
     void aMethodSelectsTheTenantOfALazyConnectionAndRepeatsNothingAfterACrash() {
-        List<String> values = List.of("a", "b", "c", "d", "e");
+        List<String> values = List.of("a", "b", "c", "kept", "e");
         values.forEach(value -> kafka.send("lazy", value).join());
-        tenant("database").execute("SELECT rowlock.consume('lazy', 'lazy', 0, 2)");
+        tenant("database").execute("""
+                CREATE UNIQUE INDEX ON note (text);
+                INSERT INTO note (text) VALUES ('lazy c');
+                SELECT rowlock.consume('lazy', 'lazy', 0, 2)""");
 
         applications
                 .runner()
@@ -196,7 +204,9 @@ class AdviceTest {
                                                 Long.class))
                                 .containsExactly(5L)));
 
-        assertThat(values).map(value -> results("lazy", value)).containsExactly("", "", "", "database", "database");
+        assertThat(values)
+                .map(value -> results("lazy", value))
+                .containsExactly("", "", "database", "database", "database");
     }
 
     private void assertDelivery(String group, String value, String results, String trace) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rowlock.embedded.EmbeddedBroker;
+import io.rowlock.positions.Positions;
 import io.rowlock.testkit.tier.SafetyTier;
 import io.rowlock.testkit.wait.Wait;
 import java.util.Collection;
@@ -114,6 +115,7 @@ class ListenerDefaultsTest {
 
         @KafkaListener(groupId = "new-once", topics = "history", concurrency = "2")
         @KafkaListener(groupId = "new-inbox", topics = "history", properties = "rowlock.inbox=true")
+        @KafkaListener(groupId = "grown", topics = "history")
         @KafkaListener(groupId = "old-once", topics = "history")
         @KafkaListener(groupId = "old-inbox", topics = "history", properties = "rowlock.inbox=true")
         @Transactional
@@ -138,6 +140,11 @@ class ListenerDefaultsTest {
                     .get();
         }
 
+        admin.alterConsumerGroupOffsets(
+                        "grown", Map.of(new TopicPartition("history", 0), new OffsetAndMetadata(0, Positions.TAG)))
+                .all()
+                .get();
+
         application.withBean(Starting.class).run(context -> {
             for (String group : List.of("old-plain", "old-pattern", "old-once", TEMPORARY, "latest")) {
                 Wait.until(
@@ -152,7 +159,7 @@ class ListenerDefaultsTest {
             kafka.send("history", 0, "0", "end 0").join();
             kafka.send("history", 1, "1", "end 1").join();
 
-            for (String group : List.of("new-plain", "new-pattern", "new-once", "new-inbox")) {
+            for (String group : List.of("new-plain", "new-pattern", "new-once", "new-inbox", "grown")) {
                 assertReceived(group, "backlog", "quiet", "end 0", "end 1");
             }
             assertThat(received("offsets at assignment")).containsOnly("2");
