@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -306,6 +307,21 @@ class ShareConsumersTest {
 
         assertThat(firstRecord(letters).value()).isEqualTo("job");
         assertThat(retentionOf(letters)).isEqualTo("-1");
+    }
+
+    @Test
+    void anotherApplicationsTopicWithTheDefaultNameReceivesNoLetter() throws Exception {
+        create(1, Map.of());
+        String taken = "dlq." + name;
+        admin.createTopics(List.of(new NewTopic(taken, 1, (short) 1))).all().get();
+        produce(1, List.of("job"));
+
+        reject(1);
+
+        assertThat(admin.listTopics().names().get())
+                .filteredOn(topic -> topic.startsWith(taken + "-"))
+                .extracting(topic -> firstRecord(topic).value())
+                .containsExactly("job");
     }
 
     @Test

@@ -437,16 +437,16 @@ class ShareFetchTest {
         Wait.until("the record is archived", () -> stored().startOffset() == 1);
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "errors.deadletterqueue.group.enable, false, needs the setting",
-        "cleanup.policy, compact, compaction would"
-    })
-    void anUnsuitableTopicWithTheDefaultNameReceivesNoLetter(String setting, String value, String reason)
-            throws Exception {
+    @Test
+    void aCompactedTopicWithTheDefaultNameReceivesNoLetter() throws Exception {
+        String enable = "errors.deadletterqueue.group.enable";
         String name = "dlq." + group;
-        Wait.result(cluster.store.createTopics(
-                List.of(new NewTopic(UUID.randomUUID(), name, false, List.of(List.of(2)), Map.of(setting, value)))));
+        Wait.result(cluster.store.createTopics(List.of(new NewTopic(
+                UUID.randomUUID(),
+                name,
+                false,
+                List.of(List.of(2)),
+                Map.of(enable, "true", "cleanup.policy", "compact")))));
         cluster.node(1).awaitServed(Wait.result(cluster.store.changesSince(0)).version());
         append(1);
         ShareMember member = member();
@@ -454,12 +454,13 @@ class ShareFetchTest {
 
         try (LoggedWarnings warnings = new LoggedWarnings(DeadLetterWriter.class.getName())) {
             member.acknowledge(0, 0, REJECT);
-            Wait.until("the write fails", () -> warnings.messages().toString().contains(reason));
+            Wait.until("the write fails", () -> warnings.messages().toString().contains("compaction would"));
         }
         assertThat(stored().startOffset()).isZero();
 
         Wait.result(cluster.store.alterConfigs(List.of(new ConfigChange(
-                new ConfigResource.Topic(name), (current, overrides) -> new ConfigChange.Decision.Replace(Map.of())))));
+                new ConfigResource.Topic(name),
+                (current, overrides) -> new ConfigChange.Decision.Replace(Map.of(enable, "true"))))));
         Wait.until("the record is archived", () -> stored().startOffset() == 1);
     }
 

@@ -191,7 +191,7 @@ public final class SharePartition {
     }
 
     void returnRecords(String memberId) {
-        change(open -> open.returnAll(memberId));
+        change(open -> open.returnAll(memberId, node.rules(key), now()));
     }
 
     // Loading and closing
@@ -382,6 +382,7 @@ public final class SharePartition {
                 || rounds.isBusy()
                 || sendingDeadLetters
                 || open.isDirty()
+                || open.hasRedeliveries()
                 || open.nanosUntilExpiry(now()) != Long.MAX_VALUE;
         if (!busy && now() - usedAtNanos >= IDLE_NANOS) {
             closeLocked(ErrorCode.NONE);

@@ -198,7 +198,9 @@ public final class QueueChannel implements Inbound {
             LOG.log(Level.ERROR, "Channel " + name + " failed and has stopped consuming", why);
             health.markFailed(why);
             outcomes.beginStop();
-            consumer.close(grace)
+            // Without a grace, the stop would overtake the release of the failing record, which must count as an
+            // attempt.
+            consumer.close(grace.isZero() ? Duration.ofSeconds(1) : grace)
                     .subscribe()
                     .with(
                             done -> {},

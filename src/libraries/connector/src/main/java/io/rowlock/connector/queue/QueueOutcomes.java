@@ -77,9 +77,14 @@ final class QueueOutcomes {
             }
             Blockage before = outages.get(acquired);
             int earlierAttempts = acquired.deliveryCount() - 1 + (before == null ? 0 : before.ownFailures());
-            if (isStopping() || SqlFailures.isTransient(reason, earlierAttempts)) {
+            boolean isShared =
+                    batch.stream().filter(inProcess::contains).limit(2).count() > 1;
+            // A lasting outage can be that of one record's database, for which the rest of its batch must not wait.
+            boolean splitsAnyway = isShared && before != null && before.isLasting();
+            if (isStopping() || (!splitsAnyway && SqlFailures.isTransient(reason, earlierAttempts))) {
                 waitForOutage(take(batch, reason), before, reason);
-            } else if (batch.stream().filter(inProcess::contains).limit(2).count() > 1) {
+            } else if (isShared) {
+                outages.remove(acquired);
                 split(take(batch, reason), reason);
             }
             return end(settings.onNack(), reason, metadata);

@@ -99,7 +99,8 @@ public final class AutoTopicCreation implements TopicService {
                     || awaitRestore(name, image) != null) {
                 continue;
             }
-            TopicDecision decision = planner.plan(name, DeadLetterTopics.configsForAutoCreation(name, deadLetters));
+            TopicDecision decision =
+                    planner.plan(name, DeadLetterTopics.configsForAutoCreation(name, deadLetters, image));
             if (decision instanceof Reject reject) {
                 errors.put(name, reject.error());
             } else if (decision instanceof Create create

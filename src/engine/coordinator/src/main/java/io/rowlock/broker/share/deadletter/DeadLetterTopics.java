@@ -1,5 +1,7 @@
 package io.rowlock.broker.share.deadletter;
 
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
@@ -36,7 +38,12 @@ public final class DeadLetterTopics {
     }
 
     /** The settings of an auto-created topic. A reader of dead letters can cause its creation before the first letter does. */
-    public static Map<String, String> configsForAutoCreation(String topic, GroupSettings.DeadLetters settings) {
+    public static Map<String, String> configsForAutoCreation(
+            String topic, GroupSettings.DeadLetters settings, MetadataImage image) {
+        if (topic.startsWith(settings.defaultPrefix())
+                && FeatureLevels.finalizedIn(image).isEnabled(Feature.TOPIC_CONFIGS)) {
+            return configsForGroup();
+        }
         return isDefaultName(topic, settings) ? CONFIGS : Map.of();
     }
 
@@ -53,11 +60,18 @@ public final class DeadLetterTopics {
             return settings.topic();
         }
         String plain = settings.defaultPrefix() + groupId;
-        if (image.topic(plain) != null) {
-            return plain;
-        }
         String hashed = withHash(plain);
+        TopicInfo existing = image.topic(plain);
+        if (existing != null) {
+            // Without the setting, the topic may be another application's, whose readers must not see this group's
+            // records.
+            return acceptsGroups(existing) ? plain : hashed;
+        }
         return TopicNames.problem(plain) != null || image.topic(hashed) != null ? hashed : plain;
+    }
+
+    static boolean acceptsGroups(TopicInfo topic) {
+        return Boolean.parseBoolean(topic.configs().get(TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name()));
     }
 
     /** Like {@link #nameOf}, but avoids a default name that collides with another topic's, as {@code a.b} does with {@code a_b}. */

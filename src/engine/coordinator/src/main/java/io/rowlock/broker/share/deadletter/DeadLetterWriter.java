@@ -150,9 +150,7 @@ public final class DeadLetterWriter {
 
     private CompletionStage<Integer> send(Job job, TopicInfo topic) {
         String enable = TopicConfigs.DEAD_LETTER_GROUP_ENABLE.name();
-        // A topic with the default name is meant for this group, unless it says otherwise.
-        boolean hasDefaultName = job.settings().topic() == null;
-        if (!Boolean.parseBoolean(topic.configs().getOrDefault(enable, Boolean.toString(hasDefaultName)))) {
+        if (!DeadLetterTopics.acceptsGroups(topic)) {
             return failed("it needs the setting " + enable + "=true");
         }
         if (LinkedTopic.isLinked(topic.configs()) || LinkedTopic.isSealed(topic.configs())) {
@@ -165,7 +163,7 @@ public final class DeadLetterWriter {
             return failed("its partition " + index + " has no leader");
         }
         PartitionSettings settings = environment.settings().apply(topic);
-        if (hasDefaultName && settings.records().keyRequired()) {
+        if (job.settings().topic() == null && settings.records().keyRequired()) {
             return failed("compaction would delete dead letters. It needs the setting cleanup.policy=delete");
         }
         long now = environment.clock().wallMillis();

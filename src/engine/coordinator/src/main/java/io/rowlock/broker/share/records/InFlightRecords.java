@@ -16,6 +16,9 @@ import java.util.function.Predicate;
 public final class InFlightRecords {
     public static final long NO_OFFSET = -1;
 
+    /** A record that meets more stops is probably their cause, as when its exception closes the consumer. */
+    static final int STOPS_MAX = 10;
+
     /** The state to store, and the number to pass to {@link #onWritten} afterwards. */
     public record Snapshot(long number, ShareState state) {}
 
@@ -189,14 +192,19 @@ public final class InFlightRecords {
     }
 
     /** Makes a member's records available after a stop, which is no attempt. The stored state already describes them. */
-    public void returnAll(String memberId) {
+    public void returnAll(String memberId, DeliveryRules rules, long nowNanos) {
         for (OffsetRange offsetRange : offsetRanges.all()) {
-            if (offsetRange.isAcquiredBy(memberId)) {
+            if (offsetRange.isAcquiredBy(memberId) && offsetRange.stopped < STOPS_MAX) {
                 offsetRange.stopped++;
                 offsetRange.unlock(RecordState.AVAILABLE, 0);
             }
         }
-        offsetRanges.normalize(written);
+        releaseAll(memberId, rules, nowNanos);
+    }
+
+    /** Whether a record awaits another delivery. Loading the state again would restart its backoff, and forget its stops. */
+    public boolean hasRedeliveries() {
+        return offsetRanges.all().stream().anyMatch(offsetRange -> offsetRange.deliveryCount > 0);
     }
 
     /** Releases the records whose lock has expired, and returns their number. */

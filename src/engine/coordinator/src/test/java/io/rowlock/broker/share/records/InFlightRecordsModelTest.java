@@ -134,13 +134,16 @@ class InFlightRecordsModelTest {
         }
 
         private void stop(String member) {
-            records.returnAll(member);
+            records.returnAll(member, rules, now);
             for (Offset offset : model) {
-                if (offset.state == RecordState.ACQUIRED && offset.member.equals(member)) {
+                if (offset.state == RecordState.ACQUIRED
+                        && offset.member.equals(member)
+                        && offset.stopped < InFlightRecords.STOPS_MAX) {
                     offset.state = RecordState.AVAILABLE;
                     offset.stopped++;
                 }
             }
+            release(offset -> offset.member.equals(member));
         }
 
         private void acknowledge() {

@@ -149,13 +149,11 @@ class InFlightRecordsTest {
     }
 
     @Test
-    void aStopIsNoAttempt() {
-        for (int delivery = 1; delivery <= 30; delivery++) {
+    void aStopIsNoAttemptUnlessARecordKeepsMeetingOne() {
+        for (int delivery = 1; delivery <= InFlightRecords.STOPS_MAX + 1; delivery++) {
             assertThat(acquire(10)).isEqualTo("0-9x" + delivery);
-            records.returnAll("a");
+            records.returnAll("a", rules, 0);
         }
-        acquire(10);
-        acknowledge(0, 9, RELEASE);
 
         assertThat(write().ranges()).containsExactly(new Range(0, 9, RecordState.AVAILABLE, 1));
     }

@@ -62,8 +62,12 @@ final class ShareWorkload implements Invariant {
 
     /** Otherwise the broker creates the topic, with the replicas that are usable at that time. */
     void createDeadLetterTopic() {
-        Wait.result(world.store.createTopics(
-                List.of(new NewTopic(new UUID(12, 12), DEAD_LETTERS, false, List.of(List.of(2, 3, 1)), Map.of()))));
+        Wait.result(world.store.createTopics(List.of(new NewTopic(
+                new UUID(12, 12),
+                DEAD_LETTERS,
+                false,
+                List.of(List.of(2, 3, 1)),
+                Map.of("errors.deadletterqueue.group.enable", "true")))));
     }
 
     void start() {

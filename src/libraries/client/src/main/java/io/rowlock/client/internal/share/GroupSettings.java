@@ -118,6 +118,18 @@ final class GroupSettings {
                         IncrementalAlterConfigsResponse.class,
                         client.requestTimeout())
                 .thenAccept(response -> {
+                    if (wanted.equals(DEFAULTS)
+                            && response.responses().stream()
+                                    .anyMatch(
+                                            each -> each.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code())) {
+                        LOG.log(
+                                System.Logger.Level.WARNING,
+                                "Share group {0} lacks the settings {1}, and this consumer may not store them. Set them with rowlock group config",
+                                groupId,
+                                settings);
+                        wanted.clear();
+                        return;
+                    }
                     response.responses().forEach(each -> check(each.errorCode(), each.errorMessage()));
                     LOG.log(System.Logger.Level.INFO, "Stored the settings {0} of share group {1}", settings, groupId);
                     throw new RetriableClientException("the leader may not have the group's new settings yet", null);
