@@ -92,10 +92,13 @@ public class Handlers {
     }
 
     @Incoming("batches")
-    @Transactional
+    @Transactional(dontRollbackOn = UnsupportedOperationException.class)
     void batch(List<Integer> values) throws IOException {
         for (int value : values) {
-            store("batches", value < 0 ? "poison" : Integer.toString(value));
+            store("batches", value == -1 ? "poison" : Integer.toString(value));
+            if (value < 0) {
+                throw new UnsupportedOperationException("a failure that commits");
+            }
         }
     }
 

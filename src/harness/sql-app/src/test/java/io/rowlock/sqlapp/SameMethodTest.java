@@ -98,6 +98,14 @@ class SameMethodTest {
     }
 
     @Test
+    void aDeadlockThatAnInterceptorHidesIsNotTheRecordsFault() throws IOException {
+        Outcome outcome = run("work-once", "deadlock");
+
+        assertThat(outcome.record()).isEqualTo("of 'acme' signed");
+        assertThat(outcome.rows()).hasSize(1);
+    }
+
+    @Test
     void aDirectCallReturnsItsResultAndSendsNothing() throws IOException, SystemException {
         assertThat(twins.workOnce("direct").text).isEqualTo("of 'acme' signed");
 

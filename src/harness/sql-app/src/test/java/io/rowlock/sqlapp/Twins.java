@@ -16,6 +16,7 @@ import jakarta.interceptor.AroundInvoke;
 import jakarta.interceptor.Interceptor;
 import jakarta.interceptor.InterceptorBinding;
 import jakarta.interceptor.InvocationContext;
+import jakarta.persistence.PersistenceException;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.TransactionManager;
 import jakarta.transaction.Transactional;
@@ -214,6 +215,11 @@ class Twins {
             case "unchecked" -> throw new IllegalStateException(scenario);
             case "tolerated" -> throw new Tolerated();
             case "recovered" -> throw new UnsupportedOperationException();
+            case "deadlock" -> {
+                if (isFirst) {
+                    hideADeadlock();
+                }
+            }
             case "too long" -> ticket.text = "x".repeat(200);
             case "deferred" -> {
                 ticket.seat = origin;
@@ -234,6 +240,17 @@ class Twins {
 
     void failure(@Observes(during = TransactionPhase.AFTER_FAILURE) Booked event) {
         events(event.origin()).add("failure");
+    }
+
+    /** Throws the exception from which the interceptor recovers. */
+    private static void hideADeadlock() {
+        try {
+            Ticket.getEntityManager()
+                    .createNativeQuery("DO $$ BEGIN RAISE deadlock_detected; END $$")
+                    .executeUpdate();
+        } catch (PersistenceException e) {
+            throw new UnsupportedOperationException(e);
+        }
     }
 
     private static String origin(InvocationContext call) {

@@ -293,7 +293,7 @@ class ExactlyOnceSqlTest {
 
     @Test
     @SafetyTier
-    void oneBadRecordOfABatchMakesOneDeadLetter() {
+    void eachBadRecordOfABatchMakesOneDeadLetter() {
         sendBytes(
                 "batches",
                 3,
@@ -312,6 +312,23 @@ class ExactlyOnceSqlTest {
                                 own,
                                 "SELECT encode(value, 'hex') FROM rowlock.outbox WHERE topic = 'dead-letter-topic-batches' AND partition = 3"))
                 .containsExactly("ffffffff");
+
+        // The method's dontRollbackOn lists the failure for this value.
+        sendBytes(
+                "batches",
+                3,
+                IntStream.of(20_001, 20_002, -20_003, 20_004, 20_005, 20_006)
+                        .mapToObj(ExactlyOnceSqlTest::number)
+                        .toList());
+
+        awaitCommitted("batches", 3, 206);
+        assertThat(entries(own, "batches", "2000.$"))
+                .containsExactly("20001", "20002", "-20003", "20004", "20005", "20006");
+        assertThat(
+                        query(
+                                own,
+                                "SELECT count(*) FROM rowlock.outbox WHERE topic = 'dead-letter-topic-batches' AND partition = 3"))
+                .containsExactly("2");
     }
 
     @Test

@@ -56,6 +56,10 @@ final class SqlCall {
             if (runtime.hasTimedOut()) {
                 e.addSuppressed(new SQLTimeoutException("The transaction has timed out"));
             }
+            if (lastFailure != null && !lastFailure.equals(e)) {
+                // An interceptor may have hidden it, and only it tells whether the database was at fault.
+                e.addSuppressed(lastFailure);
+            }
             claims.failed(e);
             if (!(e instanceof Exception thrown && mayCommit(own, thrown))) {
                 // JTA commits after a checked exception, which would skip the record.
@@ -66,7 +70,10 @@ final class SqlCall {
     }
 
     private boolean mayCommit(JdbcDatabase own, Exception failure) {
-        if (!runtime.commitsAfter(method, failure) || SqlFailures.isTransient(failure, 0) || !isUsable()) {
+        // The position is past a whole batch, whose later records have not run. The channel splits it after the
+        // rollback.
+        boolean isBatch = message != null && PositionAttempt.claims(message).size() > 1;
+        if (isBatch || !runtime.commitsAfter(method, failure) || SqlFailures.isTransient(failure, 0) || !isUsable()) {
             return false;
         }
         try {
@@ -137,6 +144,13 @@ final class SqlCall {
             // No attempt can commit in this transaction any more.
             throw lastFailure;
         }
+        return attempt(body);
+    }
+
+    /** Calls the method inside the application's interceptors, and notes its failure. */
+    @Nullable
+    Object attempt(Callable<@Nullable Object> body) throws Exception {
+        lastFailure = null;
         try {
             return body.call();
         } catch (Exception e) {

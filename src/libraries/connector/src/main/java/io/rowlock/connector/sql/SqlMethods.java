@@ -152,7 +152,7 @@ public final class SqlMethods {
             return invocation.proceed();
         }
         return switch (running.attempts()) {
-            case SINGLE -> invocation.proceed();
+            case SINGLE -> running.call().attempt(invocation::proceed);
             case NEW_TRANSACTIONS -> running.call().attemptInNewTransaction(invocation::proceed);
             case SAVEPOINTS -> running.call().attemptAfterSavepoint(invocation::proceed);
         };
