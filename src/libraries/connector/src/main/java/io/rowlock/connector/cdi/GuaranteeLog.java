@@ -3,9 +3,10 @@ package io.rowlock.connector.cdi;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.attribute.ConnectorAttributesOutgoingConfiguration;
 import io.rowlock.connector.commit.CommitStrategy;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.Receivers;
-import io.rowlock.connector.incoming.IncomingChannel;
 import java.util.List;
+import java.util.Map;
 
 /** Logs what each channel guarantees after a crash. */
 final class GuaranteeLog {
@@ -13,7 +14,8 @@ final class GuaranteeLog {
 
     private GuaranteeLog() {}
 
-    static void incoming(ConnectorAttributesIncomingConfiguration config, Receivers receivers) {
+    static void incoming(
+            ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes, Receivers receivers) {
         List<String> early = receivers.atMostOnceMethods();
         if (!early.isEmpty()) {
             LOG.log(
@@ -27,7 +29,7 @@ final class GuaranteeLog {
                     "Channel {0} is at-least-once for a stream that holds a record for less than a minute. Its commits trail by that time",
                     config.getChannel());
         } else {
-            LOG.log(System.Logger.Level.INFO, "Channel {0} {1}", config.getChannel(), guarantee(config));
+            LOG.log(System.Logger.Level.INFO, "Channel {0} {1}", config.getChannel(), guarantee(config, attributes));
         }
     }
 
@@ -38,11 +40,11 @@ final class GuaranteeLog {
                 config.getChannel());
     }
 
-    private static String guarantee(ConnectorAttributesIncomingConfiguration config) {
+    private static String guarantee(ConnectorAttributesIncomingConfiguration config, Map<String, String> attributes) {
         if (config.getExactlyOnce()) {
             return "is exactly-once: its position commits with each database transaction";
         }
-        if (IncomingChannel.configuredGroup(config).isEmpty()) {
+        if (ChannelGroup.of(config, attributes).isEmpty()) {
             return "has no group.id, so it does not continue where it stopped";
         }
         return switch (CommitStrategy.of(config)) {

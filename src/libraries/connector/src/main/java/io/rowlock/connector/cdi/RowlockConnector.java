@@ -9,6 +9,7 @@ import io.rowlock.connector.config.ApplicationBeans;
 import io.rowlock.connector.config.Attribute;
 import io.rowlock.connector.config.AttributeCheck;
 import io.rowlock.connector.config.AttributeSources;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.ChannelSignatures;
 import io.rowlock.connector.config.GroupAttributeCheck;
 import io.rowlock.connector.config.GroupAttributes;
@@ -117,14 +118,15 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                 new ConnectorAttributesIncomingConfiguration(resolved.config());
         MigrationCheck migration = new MigrationCheck(beanManager);
         migration.checkIncoming(
-                settings.getChannel(), IncomingChannel.configuredGroup(settings).orElse(""));
+                settings.getChannel(),
+                ChannelGroup.of(settings, resolved.attributes()).orElse(""));
         new JsonCheck(beanManager)
                 .checkIncoming(settings.getChannel(), resolved.attributes(), beans.json(resolved.attributes()));
         SqlModes sql = sqlModes();
         ExactlyOnce exactlyOnce = sql.exactlyOnce(
                 settings,
                 resolved.attributes(),
-                IncomingChannel.configuredGroup(settings).isPresent());
+                ChannelGroup.of(settings, resolved.attributes()).isPresent());
         boolean addsSmallRyeMetadata = migration.addsSmallRyeMetadata(settings.getChannel());
         GroupAttributes group = new GroupAttributes(resolved.attributes());
         String name = TopicSelection.baseChannelName(settings.getChannel());
@@ -159,7 +161,7 @@ public class RowlockConnector implements InboundConnector, OutboundConnector, He
                             exactlyOnce,
                             receivers,
                             earlyAcks);
-            GuaranteeLog.incoming(settings, receivers);
+            GuaranteeLog.incoming(settings, resolved.attributes(), receivers);
         }
         incoming.add(channel);
         Multi<? extends Message<?>> messages = exactlyOnce != null || sql.feedsOutbox(settings.getChannel())

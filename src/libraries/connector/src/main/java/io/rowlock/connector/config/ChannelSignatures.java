@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Channel;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +85,8 @@ public final class ChannelSignatures {
     private List<Method> methods(Predicate<Method> wanted) {
         return beans.getBeans(Object.class, Any.Literal.INSTANCE).stream()
                 .flatMap(bean -> Stream.concat(
-                        members(bean.getBeanClass()::getDeclaredMethods), members(bean.getBeanClass()::getMethods)))
+                        Members.of(bean.getBeanClass()::getDeclaredMethods),
+                        Members.of(bean.getBeanClass()::getMethods)))
                 .filter(method -> !method.isBridge())
                 .filter(wanted)
                 .distinct()
@@ -123,12 +123,12 @@ public final class ChannelSignatures {
             for (Class<?> type = bean.getBeanClass();
                     type != null && type != Object.class;
                     type = type.getSuperclass()) {
-                members(type::getDeclaredFields)
+                Members.of(type::getDeclaredFields)
                         .filter(field -> isChannel(field, channels))
                         .forEach(field -> types.add(field.getGenericType()));
                 Stream.<Executable>concat(
-                                members(type::getDeclaredConstructors),
-                                members(type::getDeclaredMethods)
+                                Members.of(type::getDeclaredConstructors),
+                                Members.of(type::getDeclaredMethods)
                                         .filter(method -> method.isAnnotationPresent(Inject.class)))
                         .flatMap(executable -> Arrays.stream(executable.getParameters()))
                         .filter(parameter -> isChannel(parameter, channels))
@@ -150,10 +150,5 @@ public final class ChannelSignatures {
                         parameter.getType() == wanted && parameter.getParameterizedType() instanceof ParameterizedType)
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** Returns nothing for a class whose members need a library that is missing. */
-    public static <T> Stream<T> members(Supplier<T[]> declared) {
-        return Members.of(declared);
     }
 }

@@ -4,9 +4,9 @@ import io.rowlock.client.Admin;
 import io.rowlock.client.OffsetReset;
 import io.rowlock.client.TopicPartition;
 import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.config.ChannelGroup;
 import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.FailureStrategy;
-import io.rowlock.connector.incoming.IncomingChannel;
 import io.rowlock.connector.sql.Database;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.support.AuxiliaryTopics;
@@ -37,7 +37,7 @@ record InboxSetup(Inbox inbox, @Nullable OffsetReset reset) {
         };
         return new InboxSetup(
                 Inbox.of(
-                        IncomingChannel.configuredGroup(config).orElseThrow(),
+                        ChannelGroup.of(config, attributes).orElseThrow(),
                         TopicSelection.names(config).get(0),
                         attributes::get,
                         deadLetterTopic),

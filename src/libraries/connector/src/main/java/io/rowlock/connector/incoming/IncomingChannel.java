@@ -13,7 +13,6 @@ import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
 import io.rowlock.connector.commit.ChannelCommitter;
 import io.rowlock.connector.commit.CheckpointCommitHandler;
 import io.rowlock.connector.commit.CommitStrategy;
-import io.rowlock.connector.commit.DeliveredRecord;
 import io.rowlock.connector.commit.OutageRedelivery;
 import io.rowlock.connector.commit.Redelivery;
 import io.rowlock.connector.config.ApplicationBeans;
@@ -25,7 +24,6 @@ import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.DelayedRetryStrategy;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.fault.RetryGroups;
-import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
@@ -44,18 +42,15 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +83,6 @@ public final class IncomingChannel implements Inbound {
     private final CompletableFuture<ChannelSource.LazyMessage> end = new CompletableFuture<>();
 
     private final Duration revokeTimeout;
-    private final Duration unackedWarningAge;
     private final SerdeWorker worker;
     private final RowlockClient client;
     private final FailureStrategy failures;
@@ -101,13 +95,11 @@ public final class IncomingChannel implements Inbound {
 
     private final ChannelHealth health;
     private final ChannelMetrics metrics;
+    private final ChannelMonitor monitor;
     private final ScheduledFuture<?> periodicTask;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     /** Guarded by this. */
     private boolean isClosing;
-
-    /** What was last logged as unacknowledged. Confined to the client's event loop. */
-    private @Nullable Object lastWarned;
 
     public IncomingChannel(
             Vertx vertx,
@@ -125,8 +117,7 @@ public final class IncomingChannel implements Inbound {
         this.exactlyOnce = exactlyOnce;
         name = config.getChannel();
         revokeTimeout = Duration.ofMillis(config.getRevokeTimeout());
-        unackedWarningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
-        group = configuredGroup(config).orElseGet(this::randomGroup);
+        group = ChannelGroup.of(config, attributes).orElseGet(this::randomGroup);
         commitsOffsets = CommitStrategy.of(config) != CommitStrategy.IGNORE || receivers.commitInTransactions();
         results = CommitStrategy.of(config) == CommitStrategy.THROTTLED
                 ? earlyAcks.resultsOf(name, receivers, this::failResult)
@@ -158,6 +149,7 @@ public final class IncomingChannel implements Inbound {
                 metrics,
                 ClientMeters.of("consumer", config),
                 this::fail);
+        monitor = new ChannelMonitor(config, health, metrics, shared.meters(), results);
         Subscription topics = TopicSelection.of(config, failures.outputTopics());
         main = newSource(mainSettings(), CommitStrategy.of(config), topics, listener());
         retryGroups = new RetryGroups(group, failures.retryTopics());
@@ -165,10 +157,7 @@ public final class IncomingChannel implements Inbound {
         // Kafka accepts 0, a scheduler does not.
         int interval = config.getAutoCommitIntervalMs() == 0 ? 1 : config.getAutoCommitIntervalMs();
         periodicTask = Timers.SCHEDULER.scheduleWithFixedDelay(
-                () -> client.eventLoop().execute(this::commitAndCheckUnacked),
-                interval,
-                interval,
-                TimeUnit.MILLISECONDS);
+                () -> client.eventLoop().execute(this::commitAndCheck), interval, interval, TimeUnit.MILLISECONDS);
         shared.meters()
                 .startConsumers(
                         () -> sources().stream().map(ChannelSource::consumer).toList(), client.admin());
@@ -242,7 +231,8 @@ public final class IncomingChannel implements Inbound {
         }
         PartitionLeases leases = new PartitionLeases(
                 client.eventLoop(),
-                PartitionLeases.obstacle(config, configuredGroup(config).isPresent()),
+                PartitionLeases.obstacle(
+                        config, ChannelGroup.of(config, attributes).isPresent()),
                 this::fail);
         Consumer reader = client.consumer(
                 settings,
@@ -254,11 +244,6 @@ public final class IncomingChannel implements Inbound {
             reader.keepBacklog();
         }
         return new ChannelSource(shared, commits, leases, positions, redelivery, reader);
-    }
-
-    public static Optional<String> configuredGroup(ConnectorAttributesIncomingConfiguration config) {
-        return config.getGroupId()
-                .or(() -> ConfigProvider.getConfig().getOptionalValue("quarkus.application.name", String.class));
     }
 
     /** A new group at each start would lose or repeat records, so only a channel that wants no offsets gets one. */
@@ -389,50 +374,10 @@ public final class IncomingChannel implements Inbound {
     }
 
     /** Runs every {@code auto.commit.interval.ms} on the client's event loop. */
-    private void commitAndCheckUnacked() {
-        DeliveredRecord oldest = null;
-        DeliveredRecord slowest = null;
-        for (ChannelSource source : sources()) {
-            source.commits().commitDue();
-            DeliveredRecord oldestHere = source.commits().oldestInProcess(Duration.ZERO);
-            oldest = oldestHere == null || (oldest != null && oldest.startNanos() - oldestHere.startNanos() < 0)
-                    ? oldest
-                    : oldestHere;
-            DeliveredRecord slowHere =
-                    unackedWarningAge.isZero() ? null : source.commits().oldestInProcess(unackedWarningAge);
-            slowest = slowHere == null ? slowest : slowHere;
-        }
-        health.stall(sources().stream()
-                .flatMap(source -> source.stall().stream())
-                .findAny()
-                .orElse(null));
-        metrics.oldest(oldest == null ? null : oldest.startNanos());
-        List<Blockage> blockages = sources().stream()
-                .flatMap(source -> source.blockages().stream())
-                .filter(Blockage::isLasting)
-                .sorted(Comparator.comparing(Blockage::since))
-                .toList();
-        metrics.blocked(blockages);
-        shared.meters().blocked(blockages);
-        boolean hasSlowResult =
-                results != null && !unackedWarningAge.isZero() && results.hasResultOlderThan(unackedWarningAge);
-        Object overdue =
-                slowest == null && hasSlowResult ? "a result of its stream, which holds back all commits," : slowest;
-        String slow =
-                overdue == null ? null : overdue + " is not acknowledged after " + unackedWarningAge.toMillis() + " ms";
-        if (overdue != null && !overdue.equals(lastWarned)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Channel {0}: {1}; other records are still being delivered",
-                    name,
-                    slow);
-        }
-        String awaited = sources().stream()
-                .flatMap(source -> source.consumer().awaitedTransactions().stream())
-                .findFirst()
-                .orElse(null);
-        health.warning(blockages.isEmpty() ? (slow == null ? awaited : slow) : Blockage.describe(blockages));
-        lastWarned = overdue;
+    private void commitAndCheck() {
+        List<ChannelSource> all = sources();
+        all.forEach(source -> source.commits().commitDue());
+        monitor.check(all);
     }
 
     @Override

@@ -24,6 +24,8 @@ import java.util.function.BiFunction;
 import javax.sql.DataSource;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.reactive.messaging.Acknowledgment;
+import org.eclipse.microprofile.reactive.messaging.Channel;
+import org.eclipse.microprofile.reactive.messaging.Emitter;
 import org.eclipse.microprofile.reactive.messaging.Incoming;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.eclipse.microprofile.reactive.messaging.Outgoing;
@@ -74,6 +76,15 @@ class SqlModesTest {
         String direct(String value);
     }
 
+    static class Sender {
+        @Channel("outbox")
+        @Nullable
+        Emitter<String> receipts;
+
+        @Incoming("sending")
+        void book(String value) {}
+    }
+
     private static final SqlRuntime RUNTIME = fake(
             SqlRuntime.class,
             (name, arguments) -> name.equals("dataSource")
@@ -103,7 +114,12 @@ class SqlModesTest {
     }
 
     private static SqlModes modes(@Nullable SqlRuntime runtime, @Nullable ReactiveDatabase reactive) {
-        Bean<?> bean = fake(Bean.class, (name, none) -> Application.class);
+        return modes(runtime, reactive, Application.class);
+    }
+
+    private static SqlModes modes(
+            @Nullable SqlRuntime runtime, @Nullable ReactiveDatabase reactive, Class<?> application) {
+        Bean<?> bean = fake(Bean.class, (name, none) -> application);
         return new SqlModes(
                 runtime,
                 reactive,
@@ -122,6 +138,12 @@ class SqlModesTest {
                 new ConnectorAttributesIncomingConfiguration(config(attributes)),
                 attributes,
                 !channel.equals("groupless"));
+    }
+
+    @Test
+    void theOnlyMethodOfABeanWithAnOutboxsEmitterWritesToTheOutbox() {
+        assertThat(modes(RUNTIME, null, Sender.class).emitsToOutbox("sending")).isTrue();
+        assertThat(modes(RUNTIME).emitsToOutbox("message")).isFalse();
     }
 
     @Test

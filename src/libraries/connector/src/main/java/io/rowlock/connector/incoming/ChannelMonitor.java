@@ -1,0 +1,99 @@
+package io.rowlock.connector.incoming;
+
+import io.rowlock.connector.attribute.ConnectorAttributesIncomingConfiguration;
+import io.rowlock.connector.commit.DeliveredRecord;
+import io.rowlock.connector.observability.Blockage;
+import io.rowlock.connector.observability.ChannelHealth;
+import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.observability.ClientMeters;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reports what holds an incoming channel back, in its log, health data and metrics. Confined to the client's event loop. */
+final class ChannelMonitor {
+
+    private static final System.Logger LOG = System.getLogger(ChannelMonitor.class.getName());
+
+    private final String name;
+    private final Duration warningAge;
+    private final ChannelHealth health;
+    private final ChannelMetrics metrics;
+    private final ClientMeters meters;
+    private final @Nullable StreamResults results;
+    private @Nullable String lastWarning;
+
+    ChannelMonitor(
+            ConnectorAttributesIncomingConfiguration config,
+            ChannelHealth health,
+            ChannelMetrics metrics,
+            ClientMeters meters,
+            @Nullable StreamResults results) {
+        this.name = config.getChannel();
+        this.warningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
+        this.health = health;
+        this.metrics = metrics;
+        this.meters = meters;
+        this.results = results;
+    }
+
+    void check(List<ChannelSource> sources) {
+        health.stall(sources.stream()
+                .flatMap(source -> source.stall().stream())
+                .findAny()
+                .orElse(null));
+        metrics.oldest(
+                oldest(sources, Duration.ZERO).map(DeliveredRecord::startNanos).orElse(null));
+        List<Blockage> blockages = sources.stream()
+                .flatMap(source -> source.blockages().stream())
+                .filter(Blockage::isLasting)
+                .sorted(Comparator.comparing(Blockage::since))
+                .toList();
+        metrics.blocked(blockages);
+        meters.blocked(blockages);
+        String overdue = overdue(sources);
+        if (overdue != null && !overdue.equals(lastWarning)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Channel {0}: {1}; other records are still being delivered",
+                    name,
+                    overdue);
+        }
+        lastWarning = overdue;
+        if (!blockages.isEmpty()) {
+            health.warning(Blockage.describe(blockages));
+        } else {
+            health.warning(overdue == null ? awaitedTransaction(sources) : overdue);
+        }
+    }
+
+    /** Describes a record or a result that has been unacknowledged for too long, or returns null. */
+    private @Nullable String overdue(List<ChannelSource> sources) {
+        if (warningAge.isZero()) {
+            return null;
+        }
+        return oldest(sources, warningAge)
+                .map(DeliveredRecord::toString)
+                .or(() -> Optional.ofNullable(results)
+                        .filter(stream -> stream.hasResultOlderThan(warningAge))
+                        .map(stream -> "a result of its stream, which holds back all commits,"))
+                .map(what -> what + " is not acknowledged after " + warningAge.toMillis() + " ms")
+                .orElse(null);
+    }
+
+    private static Optional<DeliveredRecord> oldest(List<ChannelSource> sources, Duration ageMin) {
+        return sources.stream()
+                .flatMap(source -> Stream.ofNullable(source.commits().oldestInProcess(ageMin)))
+                .reduce((oldest, next) -> next.startNanos() - oldest.startNanos() < 0 ? next : oldest);
+    }
+
+    private static @Nullable String awaitedTransaction(List<ChannelSource> sources) {
+        return sources.stream()
+                .flatMap(source -> source.consumer().awaitedTransactions().stream())
+                .findFirst()
+                .orElse(null);
+    }
+}
