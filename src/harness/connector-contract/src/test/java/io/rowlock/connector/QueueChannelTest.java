@@ -3,6 +3,9 @@ package io.rowlock.connector;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Metrics;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.rowlock.client.share.AcknowledgeType;
 import io.rowlock.embedded.EmbeddedBroker;
 import io.rowlock.embedded.junit.WithRowlock;
@@ -244,6 +247,32 @@ class QueueChannelTest {
             assertThat(offsetAndCount(last)).isEqualTo("0#1");
             Wait.result(last.ack());
             topics.awaitDrained(group);
+        }
+    }
+
+    @Test
+    void anOutageShowsInAMetricHoweverManyRecordsItMeets(EmbeddedBroker broker) throws Exception {
+        new Topics(broker).write("topic", Topics.numbers(0, 6));
+        MeterRegistry registry = new SimpleMeterRegistry();
+        Metrics.addRegistry(registry);
+        try (Application application = Application.start(queue(broker), Reader.class)) {
+            Reader reader = application.bean(Reader.class);
+            for (Message<Object> job : reader.next(6)) {
+                Wait.result(job.nack(readOnly()));
+            }
+            Wait.until(
+                    "the metric exists",
+                    () -> registry.find("rowlock.channel.blocked").gauge() != null);
+            Wait.until(
+                    "the health data counts all attempts",
+                    () -> application.liveness().contains("after 6 failed attempts"));
+
+            reader.acknowledge(6);
+            Wait.until(
+                    "the metric has ended",
+                    () -> registry.find("rowlock.channel.blocked").gauge() == null);
+        } finally {
+            Metrics.removeRegistry(registry);
         }
     }
 

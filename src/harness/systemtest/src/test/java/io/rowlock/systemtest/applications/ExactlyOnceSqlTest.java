@@ -162,8 +162,9 @@ class ExactlyOnceSqlTest {
     @SafetyTier
     void theApplicationWarnsThatNoNodeServesItsDatabase() {
         await(
-                "both warnings",
+                "the warnings",
                 () -> app.toString().contains("No node relays the outbox of channel receipts")
+                        && app.toString().contains("No node relays the outbox of channel letters for dead letters")
                         && app.toString().contains("No node fills inbox resumed/resumed"));
     }
 

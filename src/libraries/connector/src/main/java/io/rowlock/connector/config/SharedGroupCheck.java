@@ -73,15 +73,14 @@ public final class SharedGroupCheck {
         commonTopic(first.topics(), second.topics())
                 .or(() -> commonTopic(second.topics(), first.topics()))
                 .ifPresent(topic -> {
-                    String channel = second.isChosen() ? first.channel() : second.channel();
-                    throw new IllegalArgumentException(
-                            "Channels " + first.channel() + " and " + second.channel() + " read topic "
-                                    + topic + " in the same group " + first.group()
-                                    + ", so each would receive only a part of its records."
-                                    + " For all records in both, set mp.messaging.incoming." + channel + ".group.id="
-                                    + first.group() + "-" + channel
-                                    + ". To divide the records between them, set group.id=" + first.group()
-                                    + " on both channels");
+                    throw new IllegalArgumentException("Channels " + first.channel() + " and " + second.channel()
+                            + " read topic " + topic + " in the same group " + first.group()
+                            + ", so each would receive only a part of its records. For all records in both, set"
+                            + " mp.messaging.incoming.CHANNEL.group.id=" + first.group()
+                            + "-CHANNEL on the newer channel."
+                            + " Its new group reads the whole topic, unless you set its offsets first, as docs/changelog.md describes."
+                            + " To divide the records between them, set group.id=" + first.group()
+                            + " on both channels");
                 });
     }
 

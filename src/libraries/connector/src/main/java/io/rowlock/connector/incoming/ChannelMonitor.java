@@ -6,9 +6,11 @@ import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
+import io.rowlock.connector.sql.DatabaseWatch;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ final class ChannelMonitor {
     private final ChannelMetrics metrics;
     private final ClientMeters meters;
     private final @Nullable StreamResults results;
+    private final @Nullable DatabaseWatch watch;
     private @Nullable String lastWarning;
 
     ChannelMonitor(
@@ -31,13 +34,15 @@ final class ChannelMonitor {
             ChannelHealth health,
             ChannelMetrics metrics,
             ClientMeters meters,
-            @Nullable StreamResults results) {
+            @Nullable StreamResults results,
+            @Nullable DatabaseWatch watch) {
         this.name = config.getChannel();
         this.warningAge = Duration.ofMillis(config.getThrottledUnprocessedRecordMaxAgeMs());
         this.health = health;
         this.metrics = metrics;
         this.meters = meters;
         this.results = results;
+        this.watch = watch;
     }
 
     void check(List<ChannelSource> sources) {
@@ -63,11 +68,14 @@ final class ChannelMonitor {
                     overdue);
         }
         lastWarning = overdue;
-        if (!blockages.isEmpty()) {
-            health.warning(Blockage.describe(blockages));
-        } else {
-            health.warning(overdue == null ? awaitedTransaction(sources) : overdue);
-        }
+        health.warning(Stream.of(
+                        blockages.isEmpty() ? null : Blockage.describe(blockages),
+                        overdue,
+                        awaitedTransaction(sources),
+                        watch == null ? null : watch.problem())
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null));
     }
 
     /** Describes a record or a result that has been unacknowledged for too long, or returns null. */

@@ -29,6 +29,7 @@ import io.rowlock.connector.observability.ChannelMetrics;
 import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.SerdeWorker;
+import io.rowlock.connector.sql.DatabaseWatch;
 import io.rowlock.connector.sql.ExactlyOnce;
 import io.rowlock.connector.sql.PositionHandler;
 import io.rowlock.connector.support.AuxiliaryTopics;
@@ -37,6 +38,7 @@ import io.rowlock.connector.support.Timers;
 import io.rowlock.connector.transaction.PartitionLeases;
 import io.rowlock.ports.SystemClock;
 import io.rowlock.ports.SystemRandom;
+import io.rowlock.positions.RelayWatch;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
@@ -96,6 +98,10 @@ public final class IncomingChannel implements Inbound {
     private final ChannelHealth health;
     private final ChannelMetrics metrics;
     private final ChannelMonitor monitor;
+
+    /** Null unless failed records go through the outbox. */
+    private final @Nullable DatabaseWatch watch;
+
     private final ScheduledFuture<?> periodicTask;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     /** Guarded by this. */
@@ -149,7 +155,15 @@ public final class IncomingChannel implements Inbound {
                 metrics,
                 ClientMeters.of("consumer", config),
                 this::fail);
-        monitor = new ChannelMonitor(config, health, metrics, shared.meters(), results);
+        watch = exactlyOnce == null || failures.outputTopics().isEmpty()
+                ? null
+                : new DatabaseWatch(
+                        RelayWatch.ofOutbox(
+                                "channel " + name + " for dead letters and retries", new SystemClock()::monotonicNanos),
+                        exactlyOnce.database(),
+                        metrics,
+                        shared.meters());
+        monitor = new ChannelMonitor(config, health, metrics, shared.meters(), results, watch);
         Subscription topics = TopicSelection.of(config, failures.outputTopics());
         main = newSource(mainSettings(), CommitStrategy.of(config), topics, listener());
         retryGroups = new RetryGroups(group, failures.retryTopics());
@@ -383,6 +397,9 @@ public final class IncomingChannel implements Inbound {
     @Override
     public Uni<Void> close() {
         periodicTask.cancel(false);
+        if (watch != null) {
+            watch.close();
+        }
         shared.meters().close();
         metrics.close();
         if (!config.getGracefulShutdown()) {

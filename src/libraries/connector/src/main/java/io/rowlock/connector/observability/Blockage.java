@@ -40,6 +40,11 @@ public record Blockage(
                 : new Blockage(partition, offset, before.since, before.attempts + 1, before.ownFailures + own, cause);
     }
 
+    /** Returns this blockage as part of one that began earlier, with another record. */
+    public Blockage following(Blockage earlier) {
+        return new Blockage(partition, offset, earlier.since, earlier.attempts + 1, ownFailures, cause);
+    }
+
     /** Names the first of several records. */
     public static String describe(List<Blockage> all) {
         return all.get(0) + (all.size() > 1 ? " (" + all.size() + " partitions are blocked)" : "");

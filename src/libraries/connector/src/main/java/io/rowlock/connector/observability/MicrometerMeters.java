@@ -67,6 +67,7 @@ final class MicrometerMeters implements ClientMeters {
     private final List<Meter> meters = new ArrayList<>();
     private final MultiGauge blocked;
     private Tags tags = Tags.empty();
+    private boolean isClosed;
 
     /** Null before the start and after closing. */
     private @Nullable ScheduledFuture<?> sampling;
@@ -229,7 +230,7 @@ final class MicrometerMeters implements ClientMeters {
 
     @Override
     public synchronized void blocked(List<Blockage> current) {
-        if (sampling != null) {
+        if (!isClosed) {
             blocked.register(current.stream()
                     .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
                             Tags.of(each.labels().entrySet().stream()
@@ -252,6 +253,7 @@ final class MicrometerMeters implements ClientMeters {
     @Override
     public synchronized void close() {
         blocked(List.of());
+        isClosed = true;
         updateLag(Map.of(), Map.of());
         if (sampling != null) {
             sampling.cancel(false);

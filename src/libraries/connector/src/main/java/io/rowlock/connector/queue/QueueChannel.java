@@ -16,8 +16,10 @@ import io.rowlock.connector.config.TopicSelection;
 import io.rowlock.connector.fault.FailureStrategy;
 import io.rowlock.connector.incoming.Inbound;
 import io.rowlock.connector.incoming.MessageFactory;
+import io.rowlock.connector.observability.Blockage;
 import io.rowlock.connector.observability.ChannelHealth;
 import io.rowlock.connector.observability.ChannelMetrics;
+import io.rowlock.connector.observability.ClientMeters;
 import io.rowlock.connector.queue.QueueOutcomes.InProcess;
 import io.rowlock.connector.serde.RecordDecoder;
 import io.rowlock.connector.serde.RecordDecoder.Decoded;
@@ -37,6 +39,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.reactive.messaging.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +70,7 @@ public final class QueueChannel implements Inbound {
     private final QueueOutcomes outcomes;
     private final ChannelHealth health;
     private final ChannelMetrics metrics;
+    private final ClientMeters meters;
     private final ScheduledFuture<?> periodicCheck;
     private final AtomicBoolean hasFailed = new AtomicBoolean();
     /** Confined to the timer's thread. */
@@ -109,6 +113,7 @@ public final class QueueChannel implements Inbound {
                 config, settings.consumer().groupId(), decoder, addsSmallRyeMetadata, telemetry, context);
         health = new ChannelHealth(config, client);
         metrics = new ChannelMetrics(telemetry, name, new SystemClock());
+        meters = ClientMeters.of("consumer", config);
         outcomes = new QueueOutcomes(name, consumer, settings, decoder, failures, metrics, this::fail);
         periodicCheck = Timers.SCHEDULER.scheduleWithFixedDelay(
                 this::checkOldest, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
@@ -173,11 +178,16 @@ public final class QueueChannel implements Inbound {
     private void checkOldest() {
         InProcess oldest = outcomes.oldest();
         metrics.oldest(oldest == null ? null : oldest.startNanos);
+        Blockage outage = outcomes.outage();
+        List<Blockage> lasting =
+                Stream.ofNullable(outage).filter(Blockage::isLasting).toList();
+        metrics.blocked(lasting);
+        meters.blocked(lasting);
         Duration limit = settings.consumer().renewalLimit();
         if (oldest == null
                 || limit.isZero()
                 || Duration.ofNanos(metrics.now() - oldest.startNanos).compareTo(limit) < 0) {
-            health.warning(outcomes.outage());
+            health.warning(outage == null ? null : "records wait for the database: " + outage);
         } else if (oldest != lastWarned) {
             lastWarned = oldest;
             String text =
@@ -218,6 +228,7 @@ public final class QueueChannel implements Inbound {
     public Uni<Void> close() {
         periodicCheck.cancel(false);
         metrics.close();
+        meters.close();
         outcomes.beginStop();
         return consumer.close(grace)
                 .onItemOrFailure()

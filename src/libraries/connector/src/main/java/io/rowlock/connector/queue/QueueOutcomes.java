@@ -262,8 +262,9 @@ final class QueueOutcomes {
         }
         IncomingRecord first = records.get(0).record();
         Blockage blockage = Blockage.after(before, first.topicPartition(), first.offset(), reason);
+        Blockage ongoing = outage();
         outages.put(records.get(0), blockage);
-        lastOutage = blockage;
+        lastOutage = ongoing == null ? blockage : blockage.following(ongoing);
         pause.onFailure();
         LOG.log(
                 Level.WARNING,
@@ -290,11 +291,10 @@ final class QueueOutcomes {
                                 LOG.log(Level.WARNING, "Channel " + channel + " failed to postpone records", failure));
     }
 
-    /** Describes the failure for which records wait, or returns null if a message has succeeded since. */
+    /** Returns the last failure for which records wait, with the start of the outage. Null if a message has succeeded since. */
     @Nullable
-    String outage() {
-        Blockage last = lastOutage;
-        return last == null || outages.isEmpty() ? null : "records wait for the database: " + last;
+    Blockage outage() {
+        return outages.isEmpty() ? null : lastOutage;
     }
 
     /** Returns null if no message is in process. */

@@ -94,8 +94,9 @@ final class SharedGroups {
         first.sharedTopic(second).ifPresent(topic -> {
             throw new IllegalStateException("Listeners " + first.name() + " and " + second.name() + " both read "
                     + topic + " in the default group " + first.group() + ", so each would receive only a part of"
-                    + " the records. For all records, give one of them its own group, with groupId = \"...\" in its"
-                    + " @KafkaListener. To share the records, write groupId = \"" + first.group() + "\" in both");
+                    + " the records. For all records, give the newer one its own group, with groupId = \"...\" in its"
+                    + " @KafkaListener. That group reads the whole topic, unless you set its offsets first."
+                    + " To share the records, write groupId = \"" + first.group() + "\" in both");
         });
     }
 }
