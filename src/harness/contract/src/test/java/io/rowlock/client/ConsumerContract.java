@@ -106,7 +106,7 @@ abstract class ConsumerContract extends BrokerContract {
                 StartOffset.since(1_000), 100L,
                 StartOffset.latest(), 100L,
                 // Without a group, autoOffsetReset applies.
-                StartOffset.committed(), 100L);
+                StartOffset.committed(), 0L);
         List<Begun> all = firsts.entrySet().stream()
                 .map(first -> begin(first.getKey(), first.getValue()))
                 .toList();
