@@ -40,9 +40,9 @@ class KafkaConsumerTest extends ConsumerContract {
             producer.send(new ProducerRecord<>(topic, 0, null, bytes("open")));
             producer.flush();
             Subscription all = Subscription.partitions(Map.of(partition(0), StartOffset.earliest()));
-            ConsumerConfig committed = ConsumerConfig.defaults().withIsolationLevel(IsolationLevel.READ_COMMITTED);
-            Consumer strict = client.consumer(committed, all);
-            Consumer lenient = client.consumer(ConsumerConfig.defaults(), all);
+            ConsumerConfig uncommitted = ConsumerConfig.defaults().withIsolationLevel(IsolationLevel.READ_UNCOMMITTED);
+            Consumer strict = client.consumer(ConsumerConfig.defaults(), all);
+            Consumer lenient = client.consumer(uncommitted, all);
             List<IncomingRecord> everything = new Received(lenient).await(61);
             assertThat(everything).hasSize(61);
             List<IncomingRecord> valid = new Received(strict).await(40);

@@ -33,6 +33,8 @@ class Member implements RebalanceListener {
         ConsumerConfig config = ConsumerConfig.defaults()
                 .withGroup(group)
                 .withAutoOffsetReset(OffsetReset.EARLIEST)
+                // The tests check the offsets that they commit themselves.
+                .withCommitsResets(false)
                 .withApiTimeout(SteadyStream.PATIENCE);
         this.consumer = client.consumer(config, subscription, this, protocol);
     }

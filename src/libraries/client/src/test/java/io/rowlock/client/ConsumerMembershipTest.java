@@ -126,6 +126,39 @@ class ConsumerMembershipTest extends SimulatedGroup {
                 loop);
     }
 
+    @Test
+    void theStartDoesNotOverwriteACommitThatWasMadeDuringItsLookup() {
+        coordinate();
+        List<Long> committed = new ArrayList<>();
+        broker.others.put(ApiKey.OFFSET_COMMIT, request -> {
+            ((OffsetCommitRequest) request)
+                    .topics().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .filter(partition -> partition.partitionIndex() == 0)
+                            .forEach(partition -> committed.add(partition.committedOffset()));
+            return new OffsetCommitResponse();
+        });
+        RebalanceListener committing = new RebalanceListener() {
+            @Override
+            public Uni<Void> assigned(Consumer consumer, Set<TopicPartition> partitions) {
+                return consumer.commit(Map.of(new TopicPartition(FakeBroker.TOPIC, 0), OffsetAndMetadata.of(7)));
+            }
+        };
+        Consumer consumer = new Consumer(
+                ConsumerConfig.defaults().withGroup(GROUP),
+                Subscription.topics(List.of(FakeBroker.TOPIC)),
+                committing,
+                GroupProtocol.classic(),
+                client,
+                cluster,
+                loop);
+        List<IncomingRecord> records = new ArrayList<>();
+        consumer.records().select().first().subscribe().with(records::add);
+        scheduler.advance(Duration.ofSeconds(1));
+        assertThat(records).hasSize(1);
+        assertThat(committed).containsExactly(7L);
+    }
+
     /** Another consumer then continues from that offset, whatever happens to this one. */
     @Test
     void aResetOffsetIsCommittedBeforeTheFirstRecord() {

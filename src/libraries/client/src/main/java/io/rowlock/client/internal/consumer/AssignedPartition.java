@@ -28,6 +28,10 @@ final class AssignedPartition {
     private @Nullable StartOffset start;
 
     private boolean lookupInFlight;
+
+    /** Whether the application has committed an offset since the assignment or the last seek. */
+    private boolean hasCommit;
+
     /** Whether {@link #start} comes from an offset reset. */
     private boolean isReset;
 
@@ -65,6 +69,7 @@ final class AssignedPartition {
         rejectedOffset = -1;
         topicId = null;
         lookupInFlight = false;
+        hasCommit = false;
         failures = 0;
         next = NO_POSITION;
         fetchPosition = NO_POSITION;
@@ -81,6 +86,14 @@ final class AssignedPartition {
         long rejected = position();
         reset(StartOffset.earliest());
         rejectedOffset = rejected;
+    }
+
+    void noteCommit() {
+        hasCommit = true;
+    }
+
+    boolean hasCommit() {
+        return hasCommit;
     }
 
     long rejectedOffset() {

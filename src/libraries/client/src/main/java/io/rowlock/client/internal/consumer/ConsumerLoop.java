@@ -234,6 +234,7 @@ public final class ConsumerLoop {
     }
 
     public CompletionStage<Void> commit(Map<TopicPartition, OffsetAndMetadata> committed) {
+        assignment.get(committed.keySet()).forEach(AssignedPartition::noteCommit);
         return offsets == null ? CompletableFuture.failedFuture(noGroup()) : offsets.commit(committed);
     }
 

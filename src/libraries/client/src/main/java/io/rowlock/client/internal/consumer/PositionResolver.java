@@ -119,8 +119,13 @@ final class PositionResolver {
         });
     }
 
+    /** The application may have committed an offset during the lookup, and the start must not overwrite that. */
     private void commitAndStart(
             GroupOffsets offsets, AssignedPartition partition, StartOffset start, LogPosition position) {
+        if (partition.hasCommit()) {
+            partition.resolveStart(start, position);
+            return;
+        }
         ClientLoop.whenDone(offsets.commitResetOffset(partition.id(), position), (kept, never) -> {
             partition.resolveStart(start, position);
             wake.run();
