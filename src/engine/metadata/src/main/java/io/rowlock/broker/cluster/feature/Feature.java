@@ -64,7 +64,10 @@ public enum Feature {
     /** Level 1 stores the topics of the backup's problems. After lost commits, release 960139fc would compare that entry like an ACL. */
     BACKUP_PROBLEMS("rowlock.backup.problem.version", 1),
     /** Level 1 allows {@code retention.consumers}, and measures consumers with the peer API InspectOffsets. */
-    CONSUMERS("rowlock.consumer.version", 1);
+    CONSUMERS("rowlock.consumer.version", 1),
+
+    /** Level 1 allows what the safe defaults store and send. Release 5bdda9de would ignore it, or could not read it. */
+    SAFE_DEFAULTS("rowlock.defaults.version", 1);
 
     private final String featureName;
     private final int maxLevel;
