@@ -1616,7 +1616,7 @@ components:
         bytes: {description: The estimated bytes to copy., type: integer}
         reason:
           type: string
-          enum: [retiring-node, dead-node, rack, disk, replica-count, leader-count]
+          enum: [retiring-node, dead-node, replication-factor, rack, disk, replica-count, leader-count]
         explanation: {type: string}
         state:
           description: An overridden move was cancelled or replaced by an operator.

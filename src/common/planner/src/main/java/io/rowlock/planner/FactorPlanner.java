@@ -65,7 +65,7 @@ public final class FactorPlanner {
                 .min(byCrowding(replicas))
                 .orElseThrow(() -> new ImpossiblePlanException("A replication factor of " + factor
                         + " needs as many nodes, but only the nodes " + targets
-                        + " are up and not cordoned. Add or start a node."));
+                        + " are up, and neither cordoned nor demoted, as for a full disk. Add or start a node."));
     }
 
     /** Among replicas in equally crowded racks, the preferred leader stays. */

@@ -70,10 +70,11 @@ final class BrokerValues {
             BrokerSettings settings = BrokerSettings.of(values);
             checkLimits(settings);
             checkMappingRules(settings);
-            if (alone && settings.defaultReplicationFactor() > 1) {
-                warnings.accept(NodeKeys.BROKER + "default.replication.factor is " + settings.defaultReplicationFactor()
-                        + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
-                        + " write 1, or set quarkus.datasource.jdbc.url to form a cluster");
+            if (alone && settings.explicitReplicationFactor() > 1) {
+                warnings.accept(
+                        NodeKeys.BROKER + "default.replication.factor is " + settings.explicitReplicationFactor()
+                                + ", but a node with the embedded PostgreSQL is the only node, so topics cannot be created with that default:"
+                                + " remove it, or set quarkus.datasource.jdbc.url to form a cluster");
             }
             warnAboutBatchSize(settings, warnings);
             return settings;
@@ -150,7 +151,7 @@ final class BrokerValues {
         atMost("num.partitions", settings.numPartitions(), PARTITIONS_MAX, "the limit for creating a topic");
         atMost(
                 "default.replication.factor",
-                settings.defaultReplicationFactor(),
+                settings.explicitReplicationFactor(),
                 Short.MAX_VALUE,
                 "the limit of Kafka's protocol");
         TopicSettings topics = settings.topicDefaults();

@@ -27,6 +27,7 @@ public record ClusterState(
 
     public static final String CORDONED_NODE_IDS = "cordoned.node.ids";
     public static final String RETIRING_NODE_IDS = "retiring.node.ids";
+    private static final String DEMOTED_NODE_IDS = "demoted.node.ids";
     public static final String THROTTLED_RATE = "reassignment.throttled.rate";
 
     public static ClusterState read(AdminSession session) {
@@ -43,6 +44,11 @@ public record ClusterState(
                 new Reassignments(session).list());
     }
 
+    /** The nodes that should get no replicas, because their disk is full or slow, or they keep restarting. */
+    public static Set<Integer> demoted(AdminSession session) {
+        return ids(Map.of(DEMOTED_NODE_IDS, Configs.ofAllNodes(session).derived(DEMOTED_NODE_IDS)), DEMOTED_NODE_IDS);
+    }
+
     /** Reads a setting that lists nodes. */
     public static Set<Integer> ids(Map<String, String> configs, String name) {
         return Stream.of(configs.getOrDefault(name, "").split(","))
@@ -56,10 +62,13 @@ public record ClusterState(
         return node != null && node.up();
     }
 
-    /** The rack of each node. It is empty for a node without one. */
+    /** The rack of each node, or else its host. */
     public Map<Integer, String> racks() {
         return nodes.values().stream()
-                .collect(Collectors.toMap(Node::id, node -> Objects.requireNonNullElse(node.rack(), "")));
+                .collect(Collectors.toMap(
+                        Node::id,
+                        node -> Objects.requireNonNullElse(
+                                node.rack(), node.address().host())));
     }
 
     /** The nodes that may receive replicas. */

@@ -1,12 +1,14 @@
 package io.rowlock.admin;
 
 import io.rowlock.client.wire.AdminRequest;
+import io.rowlock.protocol.message.DescribeConfigsRequest;
 import io.rowlock.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest;
 import io.rowlock.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.rowlock.protocol.message.PreviewConfigsRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +92,17 @@ public final class Configs {
                 .filter(config -> config.value() != null)
                 .collect(Collectors.toMap(
                         DescribeConfigsResourceResult::name, config -> String.valueOf(config.value())));
+    }
+
+    /** Returns a value that the cluster derives, and lists only for a request that names it. It is empty if the cluster has none. */
+    String derived(String key) {
+        var request = AdminRequest.describeConfigs(type, name);
+        ((DescribeConfigsRequest) request.message()).resources().get(0).setConfigurationKeys(List.of(key));
+        return call(request, "describe " + subject).stream()
+                .filter(config -> config.name().equals(key))
+                .map(config -> Objects.requireNonNullElse(config.value(), ""))
+                .findFirst()
+                .orElse("");
     }
 
     /** Applies all changes or none. */

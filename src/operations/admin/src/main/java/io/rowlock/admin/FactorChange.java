@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 public final class FactorChange {
 
     private static final String MIN_ISR = "min.insync.replicas";
+
+    /** Kafka's code for a value that nobody has set. */
+    private static final byte DEFAULT_SOURCE = 5;
+
     private static final String BALANCER_RATE = "balancer.throttled.rate";
 
     /**
@@ -156,7 +160,8 @@ public final class FactorChange {
                 .filter(each -> !each.id().topic().equals(topic))
                 .map(Topics.Partition::replicas)
                 .toList();
-        FactorPlanner planner = new FactorPlanner(state.racks(), state.targets(Set.of()), current.values(), others);
+        FactorPlanner planner = new FactorPlanner(
+                state.racks(), state.targets(ClusterState.demoted(session)), current.values(), others);
         try {
             return current.entrySet().stream()
                     .filter(each -> each.getValue().size() != factor)
@@ -174,7 +179,11 @@ public final class FactorChange {
     private void requireMinIsr(Map<String, String> settings) {
         String required = settings.containsKey(MIN_ISR)
                 ? settings.get(MIN_ISR)
-                : Configs.ofTopic(session, topic).values().get(MIN_ISR);
+                : Configs.ofTopic(session, topic).describe().stream()
+                        .filter(config -> config.name().equals(MIN_ISR) && config.configSource() != DEFAULT_SOURCE)
+                        .map(config -> String.valueOf(config.value()))
+                        .findFirst()
+                        .orElse(null);
         if (required != null && required.matches("\\d{1,9}") && Integer.parseInt(required) > factor) {
             throw AdminErrors.failure(
                     ErrorCode.INVALID_REPLICATION_FACTOR,

@@ -71,7 +71,16 @@ public final class Reassignments {
     }
 
     public void start(List<Move<TopicPartition>> moves) {
-        start(moves, false);
+        start(
+                moves.stream()
+                        .filter(move -> move.to().size() == move.from().size())
+                        .toList(),
+                false);
+        start(
+                moves.stream()
+                        .filter(move -> move.to().size() != move.from().size())
+                        .toList(),
+                true);
     }
 
     /** @param resizes whether a move may change the replication factor */

@@ -13,6 +13,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.membership.Membership;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.config.replication.BalancerValues;
 import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.ports.async.OutageLogger;
@@ -152,11 +153,16 @@ public final class Balancer {
 
     private static boolean mayHaveWork(MetadataImage image, BalancerValues settings) {
         BalancerState state = BalancerState.in(image);
-        return (BalancerState.isEnabled(image, settings) && image.nodes().size() > 1)
+        return (image.nodes().size() > 1 && (BalancerState.isEnabled(image, settings) || mayRaise(image, settings)))
                 || !ReassignmentConfigs.retiring(image.brokerOverrides().allNodes())
                         .isEmpty()
                 || state.runningCount() > 0
                 || !state.refusals().isEmpty();
+    }
+
+    private static boolean mayRaise(MetadataImage image, BalancerValues settings) {
+        return settings.raisesFactors()
+                && image.topics().stream().anyMatch(topic -> Redundancy.isAutomatic(topic.configs()));
     }
 
     /** Plans from the newest image, because a node that does not respond delays the reports by seconds. */

@@ -4,6 +4,7 @@ import io.rowlock.broker.api.topics.ServedTopics;
 import io.rowlock.broker.api.topics.TopicCreator;
 import io.rowlock.broker.cluster.MetadataAccess;
 import io.rowlock.broker.cluster.MetadataCache;
+import io.rowlock.broker.cluster.demotion.Demotion;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.partition.ReplicaManager;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all features of one broker share. Thread-safe.
@@ -83,12 +85,20 @@ public record BrokerContext(
         return new MetadataAccess(stores.metadata(), metadata, this::applied);
     }
 
+    /** Once this node is demoted, new topics go to the healthy ones. */
+    private @Nullable String shortageForNewTopics() {
+        MetadataImage image = metadata.image();
+        boolean othersTakeThem = Demotion.isDemoted(image, id())
+                && image.nodes().stream().anyMatch(other -> Demotion.isHealthy(image, other.id()));
+        return othersTakeThem ? null : partitionServices.diskReserve().lowSpaceMessage();
+    }
+
     TopicCreator newTopicCreator(ServedTopics served) {
         return new TopicCreator(
                 stores.metadata(),
                 served,
                 clock(),
-                partitionServices.diskReserve()::lowSpaceMessage,
+                this::shortageForNewTopics,
                 partitionServices.contents().ignoresCase());
     }
 }

@@ -50,7 +50,7 @@ final class PartitionConfigMapper {
                         settings.cleanupCompact(),
                         settings.compression(),
                         TopicSchemaCheck.of(topic.name(), settings.keySchemas(), settings.valueSchemas(), schemas)),
-                settings.minInsyncReplicas(),
+                broker.get().explicitMinIsr(topic.configs()),
                 FlushPolicy.of(durability, settings.flushMessages(), settings.flushMs()),
                 logConfig(settings, LinkedTopic.isLinked(topic.configs())),
                 compaction(settings),

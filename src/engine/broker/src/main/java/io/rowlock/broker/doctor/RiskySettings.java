@@ -2,6 +2,7 @@ package io.rowlock.broker.doctor;
 
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.security.AuthorizationMode;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 /** The points of the production checklist that the metadata and the broker settings show. Each sentence says what to change. */
 record RiskySettings(MetadataImage image, BrokerSettings settings, Predicate<String> mayDescribe) {
 
-    private static final int REPLICAS_MIN = 3;
+    private static final int REPLICAS_MIN = Redundancy.REPLICAS;
     private static final int EXAMPLES_MAX = 5;
 
     List<String> list() {
@@ -30,9 +31,9 @@ record RiskySettings(MetadataImage image, BrokerSettings settings, Predicate<Str
         } else if (image.nodes().stream().anyMatch(node -> node.rack() == null)) {
             risks.add("A node has no rack, so all replicas of a partition may share a zone. Set rowlock.rack.");
         }
-        if (settings.defaultReplicationFactor() < REPLICAS_MIN) {
-            risks.add(
-                    "New topics get fewer than three replicas. Set default.replication.factor=3 and min.insync.replicas=2.");
+        int factor = settings.explicitReplicationFactor();
+        if (factor != Redundancy.UNSET && factor < REPLICAS_MIN) {
+            risks.add("New topics get fewer than three replicas. Remove default.replication.factor.");
         }
         if (!AuthorizationMode.isEnforced(image)) {
             risks.add("No listener authenticates, so every client has full access. Secure the cluster.");
@@ -66,8 +67,12 @@ record RiskySettings(MetadataImage image, BrokerSettings settings, Predicate<Str
             return;
         }
         if (topic.partitions().stream().anyMatch(each -> each.targetReplicas().size() < REPLICAS_MIN)) {
-            risks.accept("Partitions have fewer than three replicas. Reassign them.");
-        } else if (effective.minInsyncReplicas() < 2) {
+            // The risk of a small cluster covers the topics that will grow with it.
+            if (!Redundancy.isAutomatic(topic.configs()) || Redundancy.automaticFactor(image) == REPLICAS_MIN) {
+                risks.accept(
+                        "Partitions have fewer than three replicas. Run rowlock topic alter --replication-factor 3.");
+            }
+        } else if (settings.explicitMinIsr(topic.configs()) == 1) {
             risks.accept("A record can be acknowledged by a single replica. Set min.insync.replicas=2.");
         }
         if (effective.uncleanLeaderElectionEnable()) {

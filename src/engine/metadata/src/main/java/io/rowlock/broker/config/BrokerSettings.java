@@ -1,5 +1,6 @@
 package io.rowlock.broker.config;
 
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.config.broker.BrokerConfigs;
 import io.rowlock.broker.config.broker.CleanerValues;
 import io.rowlock.broker.config.broker.ContinuationConfigs;
@@ -25,9 +26,11 @@ import io.rowlock.broker.config.security.DelegationTokenSettings;
 import io.rowlock.broker.config.security.SaslConfigs;
 import io.rowlock.broker.config.security.SaslSettings;
 import io.rowlock.broker.config.topic.TieringConfigs;
+import io.rowlock.broker.config.topic.TopicConfigs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -126,9 +129,20 @@ public final class BrokerSettings {
         return layers.intOf(BrokerConfigs.NUM_PARTITIONS);
     }
 
-    /** The default replication factor for a new topic. */
-    public int defaultReplicationFactor() {
-        return layers.intOf(BrokerConfigs.DEFAULT_REPLICATION_FACTOR);
+    /** {@code default.replication.factor}, or {@link Redundancy#UNSET}. */
+    public int explicitReplicationFactor() {
+        return explicit(BrokerConfigs.DEFAULT_REPLICATION_FACTOR.name());
+    }
+
+    /** A topic's {@code min.insync.replicas}, or {@link Redundancy#UNSET}. Its other settings may be unknown to this release. */
+    public int explicitMinIsr(Map<String, String> topicConfigs) {
+        String name = TopicConfigs.MIN_INSYNC_REPLICAS.name();
+        String own = topicConfigs.get(name);
+        return own == null ? explicit(name) : Integer.parseInt(own.trim());
+    }
+
+    private int explicit(String name) {
+        return layers.isSet(name) ? layers.intOf(Objects.requireNonNull(BrokerConfigs.find(name))) : Redundancy.UNSET;
     }
 
     public boolean offsetsTopicEnabled() {

@@ -18,6 +18,8 @@ public enum HiddenConfig {
     RESTORED("restored"),
     /** Has a {@code TopicStart}. */
     START("start"),
+    /** Its replication factor follows the number of nodes: see {@code Redundancy}. */
+    AUTOMATIC_FACTOR("automatic.factor"),
 
     // The parts of a LinkedTopic
     LINK_NAME("name"),

@@ -119,6 +119,11 @@ public final class SettingLayers {
         return setting.defaultValue();
     }
 
+    /** Whether any source has a value under this name. */
+    public boolean isSet(String name) {
+        return layers.stream().anyMatch(layer -> layer.values().containsKey(name));
+    }
+
     public String value(Setting setting) {
         String value = valueOrNull(setting);
         if (value == null) {

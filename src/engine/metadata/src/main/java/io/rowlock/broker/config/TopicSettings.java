@@ -32,7 +32,6 @@ public final class TopicSettings {
     private final long messageTimestampBeforeMaxMs;
     private final long messageTimestampAfterMaxMs;
     private final @Nullable Compression compression;
-    private final int minInsyncReplicas;
     private final boolean uncleanLeaderElectionEnable;
     private final long flushMessages;
     private final long flushMs;
@@ -68,7 +67,6 @@ public final class TopicSettings {
         messageTimestampAfterMaxMs = Long.parseLong(values.apply(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS));
         compression = CompressionChoice.of(values.apply(TopicConfigs.COMPRESSION_TYPE))
                 .compression(values);
-        minInsyncReplicas = Integer.parseInt(values.apply(TopicConfigs.MIN_INSYNC_REPLICAS));
         uncleanLeaderElectionEnable = Boolean.parseBoolean(values.apply(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE));
         flushMessages = Long.parseLong(values.apply(TopicConfigs.FLUSH_MESSAGES));
         long flush = Long.parseLong(values.apply(TopicConfigs.FLUSH_MS));
@@ -208,10 +206,6 @@ public final class TopicSettings {
     /** How batches are compressed in the log; null to keep them as they come. */
     public @Nullable Compression compression() {
         return compression;
-    }
-
-    public int minInsyncReplicas() {
-        return minInsyncReplicas;
     }
 
     public boolean uncleanLeaderElectionEnable() {

@@ -57,7 +57,7 @@ class BrokerSettingsTest {
     void hasKafkasDefaults() {
         BrokerSettings settings = BrokerSettings.DEFAULTS;
         assertThat(settings.numPartitions()).isEqualTo(1);
-        assertThat(settings.defaultReplicationFactor()).isEqualTo(1);
+        assertThat(settings.explicitReplicationFactor()).isZero();
         assertThat(settings.autoCreateTopicsEnable()).isTrue();
         assertThat(settings.deleteTopicEnable()).isTrue();
         assertThat(settings.messageMaxBytes()).isEqualTo(1_048_588);

@@ -30,8 +30,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Every setting that Kafka has is accepted at the values that ask for nothing unsupported. */
 class KafkaSettingsTest {
 
-    /** With Kafka's defaults, a queue would give records up. */
+    /** With Kafka's defaults, a queue would give records up, and one disk would have the only copy. */
     private static final Map<String, String> OWN_DEFAULTS = Map.of(
+            "default.replication.factor", "3",
+            "min.insync.replicas", "2",
             "errors.deadletterqueue.auto.create.topics.enable", "true",
             "group.share.delivery.count.limit", "20",
             "group.share.max.delivery.count.limit", "25");
@@ -50,7 +52,7 @@ class KafkaSettingsTest {
         String name = line.get(0);
         Setting setting = Objects.requireNonNull(TopicConfigs.find(name), name);
         assertThat(setting.type().name()).isEqualTo(line.get(1));
-        assertThat(setting.defaultValue()).isEqualTo(line.get(2));
+        assertThat(setting.defaultValue()).isEqualTo(OWN_DEFAULTS.getOrDefault(name, line.get(2)));
         assertThat(setting.brokerNames().stream().map(Setting.BrokerName::name))
                 .containsExactly(
                         line.get(3).isEmpty() ? new String[0] : line.get(3).split(","));

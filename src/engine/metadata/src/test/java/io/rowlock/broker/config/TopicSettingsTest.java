@@ -38,7 +38,6 @@ class TopicSettingsTest {
         assertThat(settings.messageTimestampBeforeMaxMs()).isEqualTo(Long.MAX_VALUE);
         assertThat(settings.messageTimestampAfterMaxMs()).isEqualTo(3_600_000);
         assertThat(settings.compression()).isNull();
-        assertThat(settings.minInsyncReplicas()).isEqualTo(1);
         assertThat(settings.uncleanLeaderElectionEnable()).isFalse();
         assertThat(settings.flushMessages()).isEqualTo(Long.MAX_VALUE);
         assertThat(settings.flushMs()).isEqualTo(Long.MAX_VALUE);

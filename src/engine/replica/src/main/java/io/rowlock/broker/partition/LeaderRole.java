@@ -1,6 +1,7 @@
 package io.rowlock.broker.partition;
 
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.store.IsrChange;
 import io.rowlock.broker.cluster.store.IsrChangeResult;
 import io.rowlock.broker.partition.PartitionOwner.FollowerFetch;
@@ -88,7 +89,7 @@ final class LeaderRole implements Role {
      * applies.
      */
     static int minIsr(PartitionInfo info, int minInSyncReplicas) {
-        return Math.min(minInSyncReplicas, info.replicationFactor());
+        return Redundancy.minIsr(minInSyncReplicas, info.replicationFactor());
     }
 
     int epoch() {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param validator validates the headers of produced batches
  * @param records validates the records in produced batches
- * @param minInSyncReplicas {@code min.insync.replicas}
+ * @param minInSyncReplicas {@code min.insync.replicas}, or 0 if it is unset
  * @param flushPolicy decides when the log is synced
  * @param log the log's own configuration
  * @param compaction null unless {@code cleanup.policy} includes {@code compact}

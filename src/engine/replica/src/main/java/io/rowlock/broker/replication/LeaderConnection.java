@@ -18,7 +18,7 @@ final class LeaderConnection {
 
     private static final System.Logger LOG = System.getLogger(LeaderConnection.class.getName());
     /** The listener for traffic between nodes. */
-    private static final String PEER = "peer";
+    private static final String PEER = NodeInfo.PEER_LISTENER;
 
     /** Short, so that an address that drops packets is soon resolved again. It allows for one lost SYN. */
     static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);

@@ -1,6 +1,7 @@
 package io.rowlock.cli.cluster;
 
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.AutomaticFactors;
 import io.rowlock.admin.ClusterState;
 import io.rowlock.admin.CommandException;
 import io.rowlock.admin.LogSizes;
@@ -19,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -59,12 +61,34 @@ record MovePlan(
         }
         checkNodes(state, drained, holders);
         try {
+            Set<Integer> demoted = ClusterState.demoted(session);
+            Set<Integer> targets = new TreeSet<>(state.targets(leaving));
+            if (!drained.isEmpty()) {
+                targets.removeAll(demoted);
+            }
             PlanRequest request =
-                    new PlanRequest(state.racks(), state.targets(leaving), leaving, drained.isEmpty(), allowFewerRacks);
-            return new MovePlan(state, assignments, Planner.plan(assignments, request), stranded, sizes);
+                    new PlanRequest(state.racks(), targets, leaving, drained.isEmpty(), allowFewerRacks, demoted);
+            List<Assignment<TopicPartition>> shrunk =
+                    AutomaticFactors.shrink(session, state, assignments, leaving, Set.of());
+            return new MovePlan(state, assignments, moves(assignments, shrunk, request), stranded, sizes);
         } catch (ImpossiblePlanException e) {
             throw new CommandException(CommandException.Reason.FAILED, String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** @param shrunk the assignments in the same order, without the replicas that are dropped */
+    private static List<Move<TopicPartition>> moves(
+            List<Assignment<TopicPartition>> assignments,
+            List<Assignment<TopicPartition>> shrunk,
+            PlanRequest request) {
+        Map<TopicPartition, List<Integer>> planned = new HashMap<>();
+        shrunk.forEach(each -> planned.put(each.partition(), each.replicas()));
+        Planner.plan(shrunk, request).forEach(move -> planned.put(move.partition(), move.to()));
+        return assignments.stream()
+                .map(each -> new Move<>(
+                        each.partition(), each.replicas(), Objects.requireNonNull(planned.get(each.partition()))))
+                .filter(move -> !move.to().equals(move.from()))
+                .toList();
     }
 
     /** Metadata omits the topics that the user may not describe. A request by name fails for them, so that a drain cannot miss one. */

@@ -1,6 +1,7 @@
 package io.rowlock.cli.cluster;
 
 import io.rowlock.admin.AdminSession;
+import io.rowlock.admin.AutomaticFactors;
 import io.rowlock.admin.BalancerStatus;
 import io.rowlock.admin.ClusterState;
 import io.rowlock.admin.CommandException;
@@ -93,7 +94,9 @@ final class Scaling {
                 })
                 .toList();
         try {
-            Planner.plan(assignments, new PlanRequest(state.racks(), targets, leaving, false, allowFewerRacks));
+            Planner.plan(
+                    AutomaticFactors.shrink(session, state, assignments, leaving, returning),
+                    new PlanRequest(state.racks(), targets, leaving, false, allowFewerRacks));
         } catch (ImpossiblePlanException e) {
             List<Integer> down = state.nodes().keySet().stream()
                     .filter(id -> id < count && !state.isUp(id))

@@ -41,7 +41,8 @@ public record SavedTopic(
         return new SavedTopic(
                 topic.id(),
                 topic.name(),
-                HiddenConfig.settingsOf(topic.configs()),
+                HiddenConfig.AUTOMATIC_FACTOR.with(
+                        HiddenConfig.settingsOf(topic.configs()), HiddenConfig.AUTOMATIC_FACTOR.get(topic.configs())),
                 lastEpoch,
                 complete,
                 topic.partitions().stream().map(PartitionInfo::targetReplicas).toList(),

@@ -16,6 +16,9 @@ public final class BalancePlanner {
         boolean enabled = BalancerState.isEnabled(view.image(), view.settings());
         StuckMoves.resolve(plan);
         new Evacuation(plan, enabled).plan();
+        if (view.settings().raisesFactors()) {
+            FactorRepair.plan(plan);
+        }
         Set<Integer> evened = plan.state.evenedNodes();
         if (enabled) {
             RackRepair.plan(plan);

@@ -28,7 +28,7 @@ final class Disks {
 
     /** How far a move may fill a node. */
     int limitPercent(MoveReason reason) {
-        boolean needed = reason == MoveReason.RETIRING_NODE || reason == MoveReason.DEAD_NODE;
+        boolean needed = reason.compareTo(MoveReason.REPLICATION_FACTOR) <= 0;
         return needed ? Math.min(100, reliefPercent + MARGIN) : reliefPercent - MARGIN;
     }
 

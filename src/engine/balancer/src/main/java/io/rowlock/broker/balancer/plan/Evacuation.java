@@ -1,6 +1,7 @@
 package io.rowlock.broker.balancer.plan;
 
 import io.rowlock.broker.cluster.balance.MoveReason;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -79,6 +80,11 @@ final class Evacuation {
         List<Integer> target = partition.target;
         List<String> causes = new ArrayList<>();
         for (int node : leaving) {
+            if (isSurplus(partition, target, node)) {
+                target = target.stream().filter(other -> other != node).toList();
+                causes.add(cause(node) + " No other node is left for its replica.");
+                continue;
+            }
             Integer replacement = replacement(partition, target, node, leaving, reason);
             if (replacement == null) {
                 break;
@@ -101,6 +107,15 @@ final class Evacuation {
         } else {
             plan.start(partition, target, reason, String.join(" ", causes));
         }
+    }
+
+    /** An automatic replication factor falls with the number of nodes, but only when an operator retires some. */
+    private boolean isSurplus(PlannedPartition partition, List<Integer> target, int node) {
+        return partition.automatic
+                && nodes.isRetiring(node)
+                && target.size() > Redundancy.automaticFactor(plan.view.image())
+                && !nodes.targets().isEmpty()
+                && target.containsAll(nodes.expectedTargets());
     }
 
     private String cause(int node) {

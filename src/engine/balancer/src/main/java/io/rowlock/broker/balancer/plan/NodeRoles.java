@@ -7,7 +7,6 @@ import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.planner.RackSpread;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -91,10 +90,10 @@ final class NodeRoles {
         return cordoned.contains(node);
     }
 
-    /** All nodes without a rack have the same empty one. */
+    /** See {@link NodeInfo#failureDomain}. */
     String rack(int node) {
         NodeInfo info = image.node(node);
-        return info == null ? "" : Objects.requireNonNullElse(info.rack(), "");
+        return info == null ? "" : info.failureDomain();
     }
 
     RackSpread spread(List<Integer> replicas) {

@@ -3,6 +3,7 @@ package io.rowlock.broker.balancer.plan;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import java.util.List;
 
 /** A partition during one check. */
@@ -11,6 +12,9 @@ final class PlannedPartition {
     final PartitionId id;
     final String topic;
     final PartitionInfo info;
+
+    /** Whether its replication factor follows the number of nodes. */
+    final boolean automatic;
 
     /** The replicas once its running or planned move is complete. */
     List<Integer> target;
@@ -22,6 +26,7 @@ final class PlannedPartition {
         this.id = new PartitionId(topic.id(), info.index());
         this.topic = topic.name();
         this.info = info;
+        this.automatic = Redundancy.isAutomatic(topic.configs());
         this.target = info.targetReplicas();
         this.busy = info.isReassigning();
     }

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.GroupOverrides;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
 import io.rowlock.broker.config.SettingValue;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** DescribeConfigs, versions 1 to 4: the settings of topics, groups, subscriptions and this node, and the levels of its loggers. */
@@ -110,8 +112,14 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             return errorResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "");
         }
         try {
+            List<SettingValue> values = ReplicaValues.inEffect(
+                    TopicSettings.describe(topic.configs(), settings.get()),
+                    topic.partitions().get(0).replicationFactor());
             return described(
-                    TopicSettings.describe(topic.configs(), settings.get()), value -> false, resource, request);
+                    withNamed(values, ReplicaValues.ofTopic(topic, settings.get()), resource),
+                    ReplicaValues::isDerived,
+                    resource,
+                    request);
         } catch (InvalidSettingException e) {
             return errorResult(ErrorCode.INVALID_CONFIG, e.getMessage());
         }
@@ -121,13 +129,18 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private DescribeConfigsResult broker(DescribeConfigsResource resource, DescribeConfigsRequest request) {
         String name = resource.resourceName();
         if (name.isEmpty()) {
-            return described(settings.get().describeAllNodes(), value -> false, resource, request);
+            return described(
+                    withNamed(settings.get().describeAllNodes(), ReplicaValues.ofCluster(image.get()), resource),
+                    ReplicaValues::isDerived,
+                    resource,
+                    request);
         }
         DescribeConfigsResult rejection = checkNode(name, " or empty string, but received ");
         if (rejection != null) {
             return rejection;
         }
-        List<SettingValue> values = new ArrayList<>(settings.get().describe());
+        List<SettingValue> values = new ArrayList<>(ReplicaValues.inEffect(
+                settings.get().describe(), Redundancy.defaultFactor(image.get(), settings.get())));
         values.addAll(node.values(image.get().node(self)));
         values.sort(Comparator.comparing(value -> value.setting().name()));
         return described(
@@ -168,6 +181,15 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         }
         Map<String, String> own = GroupOverrides.of(image.get()).valuesOf(resource.resourceName());
         return described(settings.get().groupDefaults().describe(own), value -> false, resource, request);
+    }
+
+    /** Adds a derived value if the request names it. Tools that copy or compare all settings thus never see one. */
+    private static List<SettingValue> withNamed(
+            List<SettingValue> values, SettingValue derived, DescribeConfigsResource resource) {
+        List<String> keys = resource.configurationKeys();
+        return keys != null && keys.contains(derived.setting().name())
+                ? Stream.concat(values.stream(), Stream.of(derived)).toList()
+                : values;
     }
 
     private static boolean isRequested(String name, DescribeConfigsResource resource) {

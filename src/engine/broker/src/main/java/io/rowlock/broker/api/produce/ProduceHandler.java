@@ -48,6 +48,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     /** Since this version a request names topics by id. */
     private static final int TOPIC_ID_VERSION = 13;
 
+    private static final int ACKS_ONE_TIMEOUT_MS_MIN = 30_000;
+
     /** Since this version a producer may use zstd (KIP-110). */
     private static final int ZSTD_VERSION = 7;
 
@@ -81,7 +83,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
     public void handle(RequestContext context, ProduceRequest request, Consumer<ProduceResponse> reply) {
         PendingProduce pending = new PendingProduce(reply);
         ErrorCode requestError = checkRequest(request);
-        long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs()));
+        long deadline = clock.monotonicNanos() + TimeUnit.MILLISECONDS.toNanos(timeoutMs(request));
         List<TopicProduceResponse> topics = new ArrayList<>(request.topicData().size());
         for (TopicProduceData topic : request.topicData()) {
             List<PartitionProduceResponse> responses =
@@ -109,8 +111,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
         return request.acks() != 0;
     }
 
-    private static ErrorCode checkRequest(ProduceRequest request) {
+    /** Kafka ignores the timeout of {@code acks=1}, so a client may send one that no follower could meet. */
+    private static int timeoutMs(ProduceRequest request) {
+        return Math.max(request.acks() == 1 ? ACKS_ONE_TIMEOUT_MS_MIN : 0, request.timeoutMs());
+    }
 
+    private static ErrorCode checkRequest(ProduceRequest request) {
         return request.acks() < PartitionAppend.ACKS_ALL || request.acks() > 1
                 ? ErrorCode.INVALID_REQUIRED_ACKS
                 : ErrorCode.NONE;
@@ -158,7 +164,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest, ProduceR
             rejectAppend(partition, response, invalid);
             return;
         }
-        short acks = request.acks();
+        short acks = request.acks() == 1 && !partition.settings().flushPolicy().leaderMayAckAlone()
+                ? PartitionAppend.ACKS_ALL
+                : request.acks();
         TransactionalWrite transaction = transactionalId != null && batch.isTransactional()
                 ? verifier.write(transactionalId, context.apiVersion())
                 : null;

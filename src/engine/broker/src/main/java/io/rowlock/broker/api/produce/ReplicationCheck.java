@@ -3,7 +3,6 @@ package io.rowlock.broker.api.produce;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
-import io.rowlock.broker.partition.PartitionAppend;
 import io.rowlock.protocol.message.ProduceRequest;
 import io.rowlock.protocol.message.ProduceRequest.PartitionProduceData;
 import io.rowlock.protocol.message.ProduceRequest.TopicProduceData;
@@ -19,9 +18,9 @@ public final class ReplicationCheck {
         this.image = image;
     }
 
-    /** Whether the response to this request waits for any follower. */
+    /** Whether the response to this request may wait for any follower. */
     public boolean waitsForFollowers(ProduceRequest request) {
-        if (request.acks() != PartitionAppend.ACKS_ALL) {
+        if (request.acks() == 0) {
             return false;
         }
         MetadataImage now = image.get();

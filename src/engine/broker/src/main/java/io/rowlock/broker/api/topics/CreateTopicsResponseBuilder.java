@@ -1,5 +1,6 @@
 package io.rowlock.broker.api.topics;
 
+import io.rowlock.broker.api.configs.ReplicaValues;
 import io.rowlock.broker.api.topics.TopicCreator.Outcome;
 import io.rowlock.broker.api.topics.TopicDecision.Create;
 import io.rowlock.broker.api.topics.TopicDecision.Reject;
@@ -65,7 +66,8 @@ final class CreateTopicsResponseBuilder {
 
     private CreatableTopicResult success(Create create) {
         List<CreatableTopicConfigs> configs = new ArrayList<>();
-        for (SettingValue value : TopicSettings.describe(create.topic().configs(), settings)) {
+        for (SettingValue value : ReplicaValues.inEffect(
+                TopicSettings.describe(create.topic().configs(), settings), create.replicationFactor())) {
             configs.add(new CreatableTopicConfigs()
                     .setName(value.setting().name())
                     .setValue(value.setting().sensitive() ? null : value.value())

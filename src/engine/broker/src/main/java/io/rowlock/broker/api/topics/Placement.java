@@ -9,6 +9,7 @@ import io.rowlock.broker.config.replication.ReassignmentConfigs;
 import io.rowlock.ports.RandomSource;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +26,11 @@ public final class Placement {
     private final List<NodeInfo> active;
     private final List<NodeInfo> uncordoned;
     private final List<NodeInfo> healthy;
+
+    /** The ids of the registered nodes that are neither active nor cordoned. */
+    private final List<Integer> down;
+
+    private final boolean anyFull;
     private final Map<List<NodeInfo>, ReplicaPlacer> placers = new HashMap<>();
 
     Placement(MetadataImage image) {
@@ -37,14 +43,16 @@ public final class Placement {
                 ReassignmentConfigs.cordoned(image.brokerOverrides().allNodes());
         this.uncordoned =
                 active.stream().filter(node -> !cordoned.contains(node.id())).toList();
+        this.anyFull =
+                uncordoned.stream().anyMatch(node -> Demotion.causeOf(image, node.id()) == Demotion.Cause.FULL_DISK);
+        this.down = image.nodes().stream()
+                .filter(node -> !node.isActive() && !cordoned.contains(node.id()))
+                .map(NodeInfo::id)
+                .sorted()
+                .toList();
         this.healthy = uncordoned.stream()
                 .filter(node -> !Demotion.isDemoted(image, node.id()))
                 .toList();
-    }
-
-    /** The number of nodes that can take new replicas. */
-    int usableNodes() {
-        return uncordoned.size();
     }
 
     /** Returns the error if this replication factor (1 or more) cannot be reached, otherwise null. */
@@ -53,12 +61,15 @@ public final class Placement {
         String reason = null;
         if (active.isEmpty()) {
             reason = "All brokers are currently fenced.";
-        } else if (replicationFactor > active.size()) {
+        } else if (replicationFactor > image.nodes().size()) {
             reason = "The target replication factor of " + replicationFactor + " cannot be reached because only "
-                    + active.size() + " broker(s) are registered.";
-        } else if (replicationFactor > uncordoned.size()) {
-            reason = "Only " + uncordoned.size() + " of " + active.size()
+                    + image.nodes().size() + " broker(s) are registered.";
+        } else if (replicationFactor > uncordoned.size() + down.size()) {
+            reason = "Only " + (uncordoned.size() + down.size()) + " of "
+                    + image.nodes().size()
                     + " broker(s) are not cordoned. Add a node, or run rowlock cluster uncordon.";
+        } else if (uncordoned.isEmpty()) {
+            reason = "All brokers that are up are cordoned. Start a node, or run rowlock cluster uncordon.";
         }
         return reason == null
                 ? null
@@ -68,7 +79,8 @@ public final class Placement {
     }
 
     /**
-     * Replicas for the partitions of a new topic on active nodes that are not cordoned, as {@link ReplicaPlacer} chooses them.
+     * Replicas for the partitions of a new topic on nodes that are not cordoned, as {@link ReplicaPlacer} chooses them. A node that is
+     * demoted or down gets a replica only if the others are too few, and comes last in the order of leaders.
      *
      * @param replicationFactor that was {@linkplain #checkReplicationFactor checked}
      */
@@ -79,14 +91,30 @@ public final class Placement {
     /** As {@link #spread(int, int, RandomSource)}, for a topic that has partitions with the {@code existing} replicas. */
     List<List<Integer>> spread(
             List<List<Integer>> existing, int partitions, int replicationFactor, RandomSource random) {
-        boolean skipsDemoted =
-                healthy.size() >= replicationFactor && racks(healthy) >= Math.min(replicationFactor, racks(uncordoned));
-        return placers.computeIfAbsent(skipsDemoted ? healthy : uncordoned, nodes -> new ReplicaPlacer(nodes, random))
-                .place(existing, partitions, replicationFactor);
+        // A full node cannot store its replica, so a better spread over racks is no reason to choose it.
+        boolean skipsDemoted = healthy.size() >= replicationFactor
+                && (anyFull || racks(healthy) >= Math.min(replicationFactor, racks(uncordoned)));
+        List<NodeInfo> nodes = skipsDemoted ? healthy : uncordoned;
+        return placers
+                .computeIfAbsent(nodes, any -> new ReplicaPlacer(nodes, random))
+                .place(existing, partitions, Math.min(replicationFactor, nodes.size()))
+                .stream()
+                .map(placed -> completed(placed, replicationFactor, random))
+                .toList();
+    }
+
+    private List<Integer> completed(List<Integer> placed, int replicationFactor, RandomSource random) {
+        List<Integer> replicas = new ArrayList<>(placed);
+        replicas.sort(Comparator.comparing(id -> Demotion.isDemoted(image, id)));
+        int next = replicas.size() < replicationFactor ? random.nextInt(down.size()) : 0;
+        while (replicas.size() < replicationFactor) {
+            replicas.add(down.get(next++ % down.size()));
+        }
+        return List.copyOf(replicas);
     }
 
     private static long racks(List<NodeInfo> nodes) {
-        return nodes.stream().map(NodeInfo::rack).distinct().count();
+        return nodes.stream().map(NodeInfo::failureDomain).distinct().count();
     }
 
     /** Returns the error for an invalid manual assignment, otherwise null. */

@@ -7,6 +7,7 @@ import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.image.TopicNames;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.store.NewTopic;
 import io.rowlock.broker.config.BrokerSettings;
 import io.rowlock.broker.config.InvalidSettingException;
@@ -72,8 +73,21 @@ final class TopicPlanner {
 
     /** Plans one partition with 3 replicas, or fewer in a smaller cluster. It never has fewer than the default. */
     TopicDecision planInternal(String name, Map<String, String> configs) {
-        int replicas = Math.max(settings.defaultReplicationFactor(), Math.min(3, placement.usableNodes()));
-        return plan(name, 1, replicas, configs);
+        int replicas = Math.max(settings.explicitReplicationFactor(), Redundancy.automaticFactor(image));
+        return automatic(plan(name, 1, replicas, configs));
+    }
+
+    private TopicDecision automatic(TopicDecision decision) {
+        if (!(decision instanceof Create create)) {
+            return decision;
+        }
+        NewTopic topic = create.topic();
+        return new Create(new NewTopic(
+                topic.id(),
+                topic.name(),
+                topic.internal(),
+                topic.replicas(),
+                Redundancy.markAutomatic(topic.configs(), image)));
     }
 
     private TopicDecision plan(String name, int partitions, int replicationFactor, Map<String, String> configs) {
@@ -195,13 +209,15 @@ final class TopicPlanner {
             return new Reject(
                     ErrorCode.INVALID_PARTITIONS, "Number of partitions was set to an invalid non-positive value.");
         }
-        int replicas = replicationFactor == USE_DEFAULT ? settings.defaultReplicationFactor() : replicationFactor;
+        int replicas = replicationFactor == USE_DEFAULT ? Redundancy.defaultFactor(image, settings) : replicationFactor;
         Reject rejection = placement.checkReplicationFactor(replicas);
         if (rejection != null) {
             return rejection;
         }
         int count = partitions == USE_DEFAULT ? settings.numPartitions() : partitions;
-        return create(requested.name(), placement.spread(count, replicas, random), configs);
+        TopicDecision decision = create(requested.name(), placement.spread(count, replicas, random), configs);
+        boolean chosen = replicationFactor != USE_DEFAULT || settings.explicitReplicationFactor() != Redundancy.UNSET;
+        return chosen ? decision : automatic(decision);
     }
 
     private TopicDecision assigned(CreatableTopic requested, Map<String, String> configs) {

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.PartitionInfo;
 import io.rowlock.broker.cluster.image.TopicInfo;
 import io.rowlock.broker.cluster.link.CopyHistory;
 import io.rowlock.broker.cluster.link.LinkedTopic;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.store.ConfigChange;
 import io.rowlock.broker.cluster.store.NewPartitions;
 import io.rowlock.broker.cluster.store.NewTopic;
@@ -254,21 +255,23 @@ final class TopicSync {
     private NewTopic newTopic(String name, CopiedSettings settings) {
         MetadataResponseTopic original = source.topic(name);
         int factor = client.settings().replicationFactor();
+        BrokerSettings local = node.settings().get();
+        boolean automatic = factor == 0 && local.explicitReplicationFactor() == Redundancy.UNSET;
         if (factor == 0) {
             int inSource = original.partitions().get(0).replicaNodes().size();
             factor = Math.max(
-                    node.settings().get().defaultReplicationFactor(),
+                    Redundancy.defaultFactor(image, local),
                     Math.min(inSource, image.nodes().size()));
         }
         LinkedTopic link =
                 LinkedTopic.copying(client.definition().name(), node.random().uuid(), original.topicId());
+        Map<String, String> configs = link.addTo(DeletionProtection.permitted(Map.of(), settings.values(), local));
         return new NewTopic(
                 node.random().uuid(),
                 name,
                 false,
                 place(List.of(), original.partitions().size(), factor),
-                link.addTo(DeletionProtection.permitted(
-                        Map.of(), settings.values(), node.settings().get())));
+                automatic ? Redundancy.markAutomatic(configs, image) : configs);
     }
 
     private Optional<NewPartitions> grow(LocalTopic topic) {

@@ -6,6 +6,7 @@ import io.rowlock.broker.cluster.image.FieldType;
 public enum MoveReason {
     RETIRING_NODE,
     DEAD_NODE,
+    REPLICATION_FACTOR,
     RACK,
     DISK,
     REPLICA_COUNT,

@@ -21,6 +21,8 @@ public record NodeInfo(
         Map<String, Endpoint> endpoints,
         NodeState state) {
 
+    public static final String PEER_LISTENER = "peer";
+
     /** The key of an entry about one node. */
     public static final Layout<Integer> KEY = Layout.of("nodeId", INT);
 
@@ -36,6 +38,15 @@ public record NodeInfo(
     /** Whether the node serves requests, as it still does during a controlled shutdown. */
     public boolean isServing() {
         return state == NodeState.ACTIVE || state == NodeState.STOPPING;
+    }
+
+    /** What fails together with this node: its rack, or else the host at which its peers reach it. Empty if neither is known. */
+    public String failureDomain() {
+        if (rack != null) {
+            return rack;
+        }
+        Endpoint peer = endpoints.get(PEER_LISTENER);
+        return peer == null ? "" : peer.host();
     }
 
     /** The same registration in another state. */

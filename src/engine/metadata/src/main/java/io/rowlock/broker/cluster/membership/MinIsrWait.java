@@ -3,9 +3,9 @@ package io.rowlock.broker.cluster.membership;
 import io.rowlock.broker.cluster.image.MetadataImage;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.TopicInfo;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.store.LeadershipStore;
 import io.rowlock.broker.config.BrokerSettings;
-import io.rowlock.broker.config.topic.TopicConfigs;
 import io.rowlock.ports.Scheduler;
 import io.rowlock.ports.async.OutageLogger;
 import io.rowlock.ports.async.Stages;
@@ -97,7 +97,8 @@ public final class MinIsrWait {
         return image.get().topics().stream().anyMatch(topic -> {
             int minIsr = minIsr(topic);
             return topic.partitions().stream()
-                    .anyMatch(p -> p.replicas().contains(membership.nodeId()) && p.replicationFactor() > minIsr);
+                    .anyMatch(p -> p.replicas().contains(membership.nodeId())
+                            && p.replicationFactor() > Redundancy.minIsr(minIsr, p.replicationFactor()));
         });
     }
 
@@ -105,10 +106,8 @@ public final class MinIsrWait {
         return image.get().topics().stream().collect(Collectors.toMap(TopicInfo::id, this::minIsr));
     }
 
-    /** Resolves only this setting, because the topic may have others that this version does not know. */
     private int minIsr(TopicInfo topic) {
-        String own = topic.configs().get(TopicConfigs.MIN_INSYNC_REPLICAS.name());
-        return own == null ? settings.get().topicDefaults().minInsyncReplicas() : Integer.parseInt(own);
+        return settings.get().explicitMinIsr(topic.configs());
     }
 
     private String describe(List<PartitionId> needing) {

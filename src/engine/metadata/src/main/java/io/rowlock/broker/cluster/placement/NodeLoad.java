@@ -31,7 +31,7 @@ final class NodeLoad {
 
     NodeLoad(NodeInfo node, int index, int nodeCount) {
         this.id = node.id();
-        this.rack = node.rack();
+        this.rack = node.failureDomain();
         this.index = index;
         this.followers = new int[nodeCount];
         this.firstFollowers = new int[nodeCount];

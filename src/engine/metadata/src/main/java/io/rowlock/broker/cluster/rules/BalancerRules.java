@@ -76,7 +76,7 @@ final class BalancerRules {
                 || (target != null && !target.stream().allMatch(nodes::isActive))) {
             return null;
         }
-        return ReassignmentRules.after(new Reassignment(target, false), now, nodes);
+        return ReassignmentRules.after(new Reassignment(target, true), now, nodes);
     }
 
     /** Whether a node that a new move replaces as dead is active again. That changes no partition epoch until it joins the ISR. */

@@ -3,6 +3,7 @@ package io.rowlock.broker.cluster.rules;
 import io.rowlock.broker.cluster.image.NodeInfo;
 import io.rowlock.broker.cluster.image.NodeState;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.cluster.placement.Redundancy;
 import io.rowlock.broker.cluster.rules.MetadataChange.FencingRecorded;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodeStopping;
 import io.rowlock.broker.cluster.rules.MetadataChange.NodesLeft;
@@ -168,7 +169,9 @@ final class FencingRules {
                 .filter(row -> PartitionRules.needsForMinIsr(
                         row.getValue().info(),
                         nodeId,
-                        minIsr.getOrDefault(row.getKey().topicId(), 1),
+                        Redundancy.minIsr(
+                                minIsr.getOrDefault(row.getKey().topicId(), 1),
+                                row.getValue().info().replicationFactor()),
                         nodes::isLive))
                 .map(Map.Entry::getKey)
                 .toList();

@@ -40,14 +40,20 @@ final class ReassignmentRules {
     /** See {@link LeadershipStore#reassign}. */
     static ReassignmentResult reassign(MetadataTransaction tx, Map<PartitionId, Reassignment> requests) {
         ReassignmentRules rules = new ReassignmentRules(tx.read().nodes());
+        FactorChoices choices = new FactorChoices(tx, rules.nodes);
         Map<PartitionId, ReassignmentOutcome> outcomes = new HashMap<>();
         requests.keySet().forEach(id -> outcomes.put(id, ReassignmentOutcome.UNKNOWN_PARTITION));
         tx.update(tx.read().partitions(requests.keySet()), (id, row) -> {
-            Decision decision = rules.decide(Objects.requireNonNull(requests.get(id)), row.info());
+            Reassignment request = Objects.requireNonNull(requests.get(id));
+            Decision decision = rules.decide(request, row.info());
             outcomes.put(id, decision.outcome());
             PartitionInfo next = decision.next();
+            if (next != null && request.replicas() != null) {
+                choices.onReassigned(id.topicId(), row.info(), next.targetReplicas());
+            }
             return next == null ? row : row.with(next);
         });
+        choices.store();
         Set<PartitionId> accepted = new HashSet<>(outcomes.keySet());
         accepted.removeIf(id -> outcomes.get(id) != ReassignmentOutcome.ACCEPTED);
         tx.entries().get(BalancerState.STORED).overridden(accepted).storeIn(tx.entries());

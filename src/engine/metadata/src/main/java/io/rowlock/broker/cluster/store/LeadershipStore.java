@@ -92,7 +92,7 @@ public interface LeadershipStore extends RecoveryStore {
      * minimum. The check and the change are one transaction, so two nodes cannot each count on the other. A partition
      * with no more replicas than its minimum does not count.
      *
-     * @param minIsr {@code min.insync.replicas} by topic id; 1 for other topics
+     * @param minIsr {@code min.insync.replicas} by topic id, or 0 where it is unset; 1 for other topics
      * @return the partitions that need the node. Nothing has changed unless the list is empty
      */
     CompletionStage<List<PartitionId>> tryControlledShutdown(int nodeId, long brokerEpoch, Map<UUID, Integer> minIsr);

@@ -46,9 +46,10 @@ public final class BrokerConfigs {
             .validatedBy(atLeast(1))
             .documented("The default number of partitions for a new topic.");
 
-    public static final Setting DEFAULT_REPLICATION_FACTOR = Setting.named("default.replication.factor", INT, "1")
+    public static final Setting DEFAULT_REPLICATION_FACTOR = Setting.named("default.replication.factor", INT, "3")
             .validatedBy(atLeast(1))
-            .documented("The default replication factor for a new topic.");
+            .documented(
+                    "The replication factor of a new topic whose request has none. Unless you set it, a smaller cluster gives the topic a replica on each node, and the balancer adds replicas when nodes join.");
 
     public static final Setting AUTO_CREATE_TOPICS_ENABLE = Setting.named("auto.create.topics.enable", BOOLEAN, "true")
             .importance(HIGH)

@@ -22,6 +22,11 @@ public record BalancerValues(
         int diskPercent,
         Set<String> excludedTopics) {
 
+    /** True also in a cluster whose balancer is off only because it is older than the balancer. */
+    public boolean raisesFactors() {
+        return !Boolean.FALSE.equals(enabled);
+    }
+
     public static BalancerValues read(SettingLayers layers) {
         String enabled = layers.valueOrNull(BalancerConfigs.ENABLE);
         return new BalancerValues(

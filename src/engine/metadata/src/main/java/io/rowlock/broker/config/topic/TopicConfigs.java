@@ -104,11 +104,12 @@ public final class TopicConfigs {
             .documented(
                     "How far in the future a producer's timestamp may be, in milliseconds. Later records are rejected.");
 
-    public static final Setting MIN_INSYNC_REPLICAS = Setting.named("min.insync.replicas", INT, "1")
+    public static final Setting MIN_INSYNC_REPLICAS = Setting.named("min.insync.replicas", INT, "2")
             .validatedBy(atLeast(1))
             .importance(HIGH)
             .brokerName("min.insync.replicas")
-            .documented("The minimum ISR size for a write with acks=all to succeed.");
+            .documented(
+                    "The minimum ISR size for a write to be acknowledged. Unless you set it, it is 1 for a partition with fewer than 3 replicas.");
 
     public static final Setting UNCLEAN_LEADER_ELECTION_ENABLE = Setting.named(
                     "unclean.leader.election.enable", BOOLEAN, "false")

@@ -6,6 +6,6 @@ public enum Durability {
     FSYNC,
     /** Acknowledged means in the page cache of every in-sync replica. */
     REPLICATED,
-    /** Acknowledged means in the leader's page cache. */
+    /** As {@link #REPLICATED}, but {@code acks=1} waits only for the leader's page cache. */
     ASYNC
 }

@@ -39,7 +39,8 @@ public final class UnsyncedAckGate {
         }
         return directory.unsyncedTopics().contains(topic)
                 ? configured
-                : new FlushPolicy(true, configured.everyMessages(), configured.everyMillis());
+                : new FlushPolicy(
+                        true, configured.everyMessages(), configured.everyMillis(), configured.leaderMayAckAlone());
     }
 
     private void persist(UUID topic) {

@@ -54,7 +54,16 @@ record BalancerOverview(
             List<Integer> to,
             @Schema("The estimated bytes to copy.") long bytes,
 
-            @Schema(oneOf = {"retiring-node", "dead-node", "rack", "disk", "replica-count", "leader-count"})
+            @Schema(
+                    oneOf = {
+                        "retiring-node",
+                        "dead-node",
+                        "replication-factor",
+                        "rack",
+                        "disk",
+                        "replica-count",
+                        "leader-count"
+                    })
             String reason,
 
             String explanation,
