@@ -6,11 +6,15 @@ import io.rowlock.log.StageResult.Rejected;
 import io.rowlock.log.StageResult.Staged;
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.producer.ProducerState;
+import io.rowlock.log.retention.ArrivalFiles;
+import io.rowlock.log.retention.ArrivalTimes;
+import io.rowlock.log.retention.LateRecords;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.ports.DiskFullException;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordBatches;
 import io.rowlock.protocol.record.TimestampType;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +38,9 @@ final class LogAppender {
 
     private LogConfig config;
     private long segmentJitterMillis;
+
+    /** Whether the next write must store new arrival times first. */
+    private boolean arrivalsChanged;
 
     LogAppender(
             LogEnvironment environment,
@@ -88,11 +95,27 @@ final class LogAppender {
         return duplicate == null ? null : withoutCreateTime(duplicate);
     }
 
+    /** As {@link PartitionLog#stampArrival}. */
+    void stampArrival(ByteBuf batches, AppendOrigin origin) {
+        if (origin == AppendOrigin.LINK || config.timestampType() != TimestampType.LOG_APPEND_TIME) {
+            long now = environment.clock().wallMillis();
+            for (RecordBatch batch : RecordBatches.in(batches)) {
+                setArrivals(
+                        LateRecords.stamp(contents.arrivals(), batch, contents.nextOffset(), config.retention(), now));
+            }
+        }
+    }
+
+    private void setArrivals(ArrivalTimes times) {
+        arrivalsChanged |= !times.equals(contents.arrivals());
+        contents.setArrivals(times);
+    }
+
     /** As {@link PartitionLog#stage}. */
     StageResult stage(ByteBuf batchBytes, int leaderEpoch, AppendOrigin origin) {
         RecordBatch batch = new RecordBatch(batchBytes);
         if (origin == AppendOrigin.LINK) {
-            stageAssigned(batchBytes);
+            stageAssigned(batchBytes, ArrivalTimes.NONE);
             return new Staged(batch.baseOffset(), contents.nextOffset() - 1, RecordBatch.NO_TIMESTAMP);
         }
         if (batch.hasProducerId()) {
@@ -129,7 +152,7 @@ final class LogAppender {
     }
 
     /** Stages batches that already have their offsets and leader epochs. */
-    void stageAssigned(ByteBuf batches) {
+    void stageAssigned(ByteBuf batches, ArrivalTimes arrivals) {
         long now = environment.clock().wallMillis();
         int end = batches.writerIndex();
         for (int at = batches.readerIndex(); at < end; ) {
@@ -146,6 +169,7 @@ final class LogAppender {
                 // This replica led an epoch without records, and the new leader's log continues an earlier epoch.
                 contents.setEpochs(contents.epochs().truncateFromEnd(contents.nextOffset()));
             }
+            setArrivals(contents.arrivals().plus(contents.nextOffset(), arrivals.of(header.lastOffset())));
             stageAssigned(new RecordBatch(batches.slice(at, size)), now);
             at += size;
         }
@@ -157,7 +181,7 @@ final class LogAppender {
             throw new IllegalArgumentException("a batch of leader epoch " + batch.partitionLeaderEpoch()
                     + " must not follow one of " + epochs.latest());
         }
-        if (contents.active().shouldRoll(batch, config, segmentJitterMillis, now)) {
+        if (contents.active().shouldRoll(batch, contents.arrivals(), config, segmentJitterMillis, now)) {
             beginSegment(nextSegmentBaseOffset(batch));
         }
         staged.add(contents.active(), batch.buffer());
@@ -206,6 +230,11 @@ final class LogAppender {
         }
         LogView before = contents.view();
         try {
+            if (arrivalsChanged) {
+                new ArrivalFiles(environment.disk(), directory).writeUnsynced(contents.arrivals());
+                sync.arrivalsChanged();
+                arrivalsChanged = false;
+            }
             contents.publish(staged.write(before.closedSegments(), before.activeSegment(), sync));
             sync.onWritten(staged.last(), before.logEndOffset(), contents.nextOffset());
         } catch (DiskFullException e) {

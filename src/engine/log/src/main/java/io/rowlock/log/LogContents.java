@@ -2,11 +2,12 @@ package io.rowlock.log;
 
 import io.rowlock.log.epoch.LeaderEpochs;
 import io.rowlock.log.recovery.LogRecovery;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
 
 /**
- * The current segments, offsets and leader epochs of an open log. Confined to the owner thread, except for
+ * The current segments, offsets, leader epochs and arrival times of an open log. Confined to the owner thread, except for
  * {@link #view()}, which returns the last published state.
  */
 final class LogContents {
@@ -14,18 +15,20 @@ final class LogContents {
     private final SyncState sync;
     private ActiveSegment active;
     private LeaderEpochs epochs;
+    private ArrivalTimes arrivals;
     private long logStartOffset;
     private long nextOffset;
     private volatile LogView view;
 
-    LogContents(LogRecovery.Recovered recovered, SyncState sync) {
+    LogContents(LogRecovery.Recovered recovered, ArrivalTimes stored, SyncState sync) {
         this.sync = sync;
         active = recovered.active();
         epochs = recovered.epochs();
         logStartOffset = recovered.logStartOffset();
         nextOffset = recovered.logEndOffset();
+        arrivals = stored.truncateFromEnd(nextOffset).truncateFromStart(logStartOffset);
         view = new LogView(
-                logStartOffset, nextOffset, epochs, recovered.closed().toArray(Segment[]::new), active);
+                logStartOffset, nextOffset, epochs, arrivals, recovered.closed().toArray(Segment[]::new), active);
     }
 
     LogView view() {
@@ -38,6 +41,14 @@ final class LogContents {
 
     LeaderEpochs epochs() {
         return epochs;
+    }
+
+    ArrivalTimes arrivals() {
+        return arrivals;
+    }
+
+    void setArrivals(ArrivalTimes changed) {
+        arrivals = changed;
     }
 
     long logStartOffset() {
@@ -61,6 +72,7 @@ final class LogContents {
 
     void setLogStartOffset(long offset) {
         logStartOffset = offset;
+        arrivals = arrivals.truncateFromStart(offset);
     }
 
     void setEpochs(LeaderEpochs changed) {
@@ -84,12 +96,15 @@ final class LogContents {
     void applyTruncation(SegmentTruncator.Result result) {
         active = result.active();
         nextOffset = result.endOffset();
-        view = new LogView(logStartOffset, nextOffset, epochs, result.closed(), active);
+        arrivals = result.closed().length == 0 && active.size() == 0
+                ? ArrivalTimes.NONE
+                : arrivals.truncateFromEnd(nextOffset);
+        view = new LogView(logStartOffset, nextOffset, epochs, arrivals, result.closed(), active);
         sync.onTruncation(nextOffset, active.baseOffset());
     }
 
     /** Makes the current state visible to readers, with {@code closed} as the closed segments. */
     void publish(Segment[] closed) {
-        view = new LogView(logStartOffset, nextOffset, epochs, closed, active);
+        view = new LogView(logStartOffset, nextOffset, epochs, arrivals, closed, active);
     }
 }

@@ -9,6 +9,7 @@ import io.rowlock.log.index.RecentBatches;
 import io.rowlock.log.index.SpilledIndex;
 import io.rowlock.log.index.TimeIndex;
 import io.rowlock.log.index.TimeIndexEntries;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.retention.ExpiryCheck;
 import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.log.retention.RetentionPolicy;
@@ -37,6 +38,7 @@ public final class LogView implements RetentionPolicy.Segments {
     private final long logStartOffset;
     private final long logEndOffset;
     private final LeaderEpochs epochs;
+    private final ArrivalTimes arrivals;
     private final Segment[] closedSegments;
     private final ActiveSegment activeSegment;
     private final int activeSize;
@@ -45,14 +47,22 @@ public final class LogView implements RetentionPolicy.Segments {
     private final TimeIndexEntries.Snapshot times;
     private final RecentBatches.Snapshot recent;
     private final TransactionIndexEntries aborted;
+    private final long activeFirstTimestamp;
     private final long activeMaxTimestamp;
     private final long activeMaxTimestampOffset;
 
     /** Called by the owner when nothing is staged. */
-    LogView(long logStartOffset, long logEndOffset, LeaderEpochs epochs, Segment[] closed, ActiveSegment active) {
+    LogView(
+            long logStartOffset,
+            long logEndOffset,
+            LeaderEpochs epochs,
+            ArrivalTimes arrivals,
+            Segment[] closed,
+            ActiveSegment active) {
         this.logStartOffset = logStartOffset;
         this.logEndOffset = logEndOffset;
         this.epochs = epochs;
+        this.arrivals = arrivals;
         this.closedSegments = closed;
         this.activeSegment = active;
         this.activeSize = active.size();
@@ -61,6 +71,7 @@ public final class LogView implements RetentionPolicy.Segments {
         this.times = active.timeIndex().snapshot();
         this.recent = active.recent().snapshot();
         this.aborted = active.transactionIndex();
+        this.activeFirstTimestamp = active.firstTimestamp();
         this.activeMaxTimestamp = active.maxTimestamp();
         this.activeMaxTimestampOffset = active.maxTimestampOffset();
     }
@@ -93,20 +104,20 @@ public final class LogView implements RetentionPolicy.Segments {
         return i < closedSegments.length ? closedSegments[i].size() : activeSize;
     }
 
-    /**
-     * The largest timestamp in segment {@code i} in milliseconds, or {@link Long#MAX_VALUE} if no record has one. May
-     * block on the disk.
-     */
     @Override
-    public long largestTimestamp(int i) throws IOException {
+    public long ageStartMillis(int i) throws IOException {
         long inHeaders = i < closedSegments.length ? closedSegments[i].maxTimestamp() : activeMaxTimestamp;
-        long largest = Math.max(inHeaders, timestampScan(i).largest());
-        return largest >= 0 ? largest : Long.MAX_VALUE;
+        return Math.max(Math.max(inHeaders, timestampScan(i).largest()), arrivals.of(segmentEndOffset(i) - 1));
     }
 
-    @Override
-    public long lastWriteMillis(int i) throws IOException {
-        return segmentFile(i).lastModifiedMillis();
+    /** The time from which the age of the first batch in segment {@code i} counts, or -1. May block on the disk. */
+    public long firstAgeStartMillis(int i) throws IOException {
+        long timestamp = i < closedSegments.length ? closedSegments[i].firstTimestamp() : activeFirstTimestamp;
+        return Math.max(timestamp, arrivals.of(segmentBaseOffset(i)));
+    }
+
+    public ArrivalTimes arrivals() {
+        return arrivals;
     }
 
     /**

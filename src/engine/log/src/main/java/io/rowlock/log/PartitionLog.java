@@ -8,6 +8,8 @@ import io.rowlock.log.producer.ProducerStateConfig;
 import io.rowlock.log.producer.ProducerStateStore;
 import io.rowlock.log.recovery.LogRecovery;
 import io.rowlock.log.recovery.TransactionIndexRecovery;
+import io.rowlock.log.retention.ArrivalFiles;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
 import io.rowlock.ports.DiskFullException;
@@ -59,7 +61,8 @@ public final class PartitionLog {
             LogConfig config,
             ProducerStateConfig producerConfig,
             LogOpenContext context,
-            LogRecovery.Recovered recovered) {
+            LogRecovery.Recovered recovered,
+            ArrivalTimes arrivals) {
         Disk disk = environment.disk();
         this.directory = directory;
         this.scannedBytes = recovered.scannedBytes();
@@ -68,7 +71,7 @@ public final class PartitionLog {
         this.producerStore = new ProducerStateStore(disk, directory);
         this.journal = new JournalState(context.journal(), directory);
         this.sync = new SyncState(disk, directory, journal, recovered);
-        this.contents = new LogContents(recovered, sync);
+        this.contents = new LogContents(recovered, arrivals, sync);
         this.appender = new LogAppender(environment, directory, config, contents, producers, sync, health);
         this.removal = new SegmentRemoval(disk, directory, contents, sync);
         this.truncation = new LogTruncation(
@@ -99,7 +102,13 @@ public final class PartitionLog {
         Disk disk = environment.disk();
         boolean created = PartitionMetadataFile.createOrVerify(disk, directory, topicId);
         LogRecovery.Recovered recovered = new LogRecovery(environment, directory, config, context).run();
-        PartitionLog log = new PartitionLog(environment, directory, config, producerConfig, context, recovered);
+        ArrivalFiles.Loaded arrivals =
+                new ArrivalFiles(disk, directory).load(environment.clock().wallMillis());
+        PartitionLog log =
+                new PartitionLog(environment, directory, config, producerConfig, context, recovered, arrivals.times());
+        if (!arrivals.durable()) {
+            log.sync.arrivalsChanged();
+        }
         boolean snapshotsDeleted = log.producerStore.load(
                 log.view(), log.producers, environment.clock().wallMillis());
         log.producerStore.deleteStraySnapshots(log.view());
@@ -165,6 +174,11 @@ public final class PartitionLog {
         return appender.findDuplicate(batchBytes);
     }
 
+    /** Notes that validated batches arrive at the partition now, if they are late. A leader calls it before {@link #stage}. */
+    public void stampArrival(ByteBuf batches, AppendOrigin origin) {
+        appender.stampArrival(batches, origin);
+    }
+
     /**
      * Checks the producer state for one validated batch, assigns its offsets and leader epoch in place, and queues it
      * for the next {@link #write()}. The log retains the buffer until then, and the caller keeps its own reference.
@@ -182,8 +196,13 @@ public final class PartitionLog {
      * {@link IllegalArgumentException} for a batch that begins below the log end offset.
      */
     public void appendAsFollower(ByteBuf batches) throws IOException {
+        appendAsFollower(batches, ArrivalTimes.NONE);
+    }
+
+    /** @param arrivals the leader's, for these batches */
+    public void appendAsFollower(ByteBuf batches, ArrivalTimes arrivals) throws IOException {
         health.requireUsable();
-        appender.stageAssigned(batches);
+        appender.stageAssigned(batches, arrivals);
         appender.write();
     }
 

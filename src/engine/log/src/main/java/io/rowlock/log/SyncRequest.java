@@ -3,6 +3,8 @@ package io.rowlock.log;
 import io.rowlock.log.file.LogFiles;
 import io.rowlock.log.file.PartitionMetadataFile;
 import io.rowlock.log.file.SyncFailureMarker;
+import io.rowlock.log.retention.ArrivalFiles;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.segment.ActiveSegment;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.ports.Disk;
@@ -31,6 +33,7 @@ public final class SyncRequest {
     private final boolean withDirectory;
     private final boolean withMetadata;
     private final byte @Nullable [] epochs;
+    private final ArrivalTimes arrivals;
     private final JournalState.Release rolledEntries;
     private final AtomicBoolean released = new AtomicBoolean();
 
@@ -48,6 +51,7 @@ public final class SyncRequest {
             boolean withDirectory,
             boolean withMetadata,
             byte @Nullable [] epochs,
+            ArrivalTimes arrivals,
             JournalState.Release rolledEntries) {
         this.disk = disk;
         this.directory = directory;
@@ -59,6 +63,7 @@ public final class SyncRequest {
         this.withDirectory = withDirectory;
         this.withMetadata = withMetadata;
         this.epochs = epochs;
+        this.arrivals = arrivals;
         this.rolledEntries = rolledEntries;
     }
 
@@ -87,6 +92,9 @@ public final class SyncRequest {
     }
 
     private void sync() throws IOException {
+        if (epochs != null && !arrivals.isEmpty()) {
+            replaceArrivals();
+        }
         for (Segment segment : closedSegments) {
             syncClosed(segment);
         }
@@ -122,6 +130,17 @@ public final class SyncRequest {
         } catch (DiskFullException e) {
             epochsPostponed = true;
             disk.syncDirectory(directory);
+        }
+    }
+
+    /** It precedes the records, which would expire early if they alone survived a power loss. */
+    private void replaceArrivals() throws IOException {
+        try {
+            new ArrivalFiles(disk, directory).writeDurably(arrivals);
+        } catch (DiskFullException e) {
+            epochsPostponed = true;
+            disk.syncDirectory(directory);
+            syncIfExists(directory.resolve(LogFiles.UNSYNCED_ARRIVALS));
         }
     }
 

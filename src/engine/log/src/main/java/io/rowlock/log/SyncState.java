@@ -135,6 +135,11 @@ final class SyncState {
         return unsynced;
     }
 
+    /** The sync that writes the leader epochs also writes the arrival times, so the same flags serve both. */
+    void arrivalsChanged() {
+        epochsChanged();
+    }
+
     void epochsChanged() {
         epochsChanged = true;
     }
@@ -182,6 +187,7 @@ final class SyncState {
                 newFiles,
                 metadataUnsynced,
                 epochsChanged || epochAssigned || epochsPostponed ? epochs.encode() : null,
+                view.arrivals(),
                 journal.releaseIfRolled(view.activeSegment().baseOffset()));
         for (Segment segment : unsynced) {
             retain(segment.file());

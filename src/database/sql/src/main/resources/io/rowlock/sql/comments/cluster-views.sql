@@ -77,11 +77,11 @@ COMMENT ON COLUMN rowlock.v_retention.segments IS 'The number of segments.';
 COMMENT ON COLUMN rowlock.v_retention.bytes IS 'The size of all segments.';
 COMMENT ON COLUMN rowlock.v_retention.oldest_offset IS 'The base offset of the oldest segment.';
 COMMENT ON COLUMN rowlock.v_retention.oldest_bytes IS 'The size of the oldest segment.';
-COMMENT ON COLUMN rowlock.v_retention.oldest_until IS 'The newest timestamp in the oldest segment; null if it has none.';
+COMMENT ON COLUMN rowlock.v_retention.oldest_until IS 'The newest timestamp or arrival in the oldest segment; null if it has neither.';
 COMMENT ON COLUMN rowlock.v_retention.retention_ms IS 'The time limit in effect on the leader; -1 means no limit.';
 COMMENT ON COLUMN rowlock.v_retention.retention_bytes IS 'The size limit in effect on the leader; -1 means no limit.';
 COMMENT ON COLUMN rowlock.v_retention.due_at IS
-    'When the oldest segment expires. Null without a time limit, if that segment is empty or has no timestamp, or if `cleanup.policy` does not include '
+    'When the oldest segment expires. Null without a time limit, if `oldest_until` is null, or if `cleanup.policy` does not include '
     '`delete`.';
 COMMENT ON COLUMN rowlock.v_retention.bytes_over IS
     'The bytes above `retention_bytes`. Null without a size limit, or if `cleanup.policy` does not include `delete`.';

@@ -250,6 +250,8 @@ final class PartitionCheck {
 
     private static boolean isKnown(String name) {
         return name.equals(LogFormats.EPOCHS)
+                || name.equals(LogFiles.ARRIVALS)
+                || name.equals(LogFiles.UNSYNCED_ARRIVALS)
                 || name.equals(LogFormats.METADATA)
                 || LogFormats.offsetOf(name, LogFormats.LOG) >= 0
                 || LogFormats.offsetOf(name, LogFormats.INDEX) >= 0

@@ -29,8 +29,8 @@ public final class CleanableLog {
                     segment.baseOffset(),
                     view.segmentEndOffset(i),
                     segment.size(),
-                    dirty && config.maxLagMillis() != Long.MAX_VALUE ? segment.firstTimestamp() : -1,
-                    dirty && config.minLagMillis() > 0 ? segment.maxTimestamp() : -1));
+                    dirty && config.maxLagMillis() != Long.MAX_VALUE ? view.firstAgeStartMillis(i) : -1,
+                    dirty && config.minLagMillis() > 0 ? view.ageStartMillis(i) : -1));
         }
         return CleanableRange.of(segments, view.logStartOffset(), cleanedUntil, stableUntil, nowMillis, config);
     }

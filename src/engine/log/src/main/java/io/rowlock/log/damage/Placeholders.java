@@ -58,7 +58,7 @@ public final class Placeholders {
         for (long offset = from; offset < markersEnd && !committed.isEmpty(); offset++) {
             batches.computeIfAbsent(offset, free -> marker(view, free, committed.remove(), true));
         }
-        // A segment without any timestamp would never expire, and would keep all later ones.
+        // A segment without any timestamp would count as new, and would keep all later ones.
         int segment = view.segmentIndexOf(from);
         boolean whole = from <= Math.max(view.segmentBaseOffset(segment), view.logStartOffset())
                 && until >= view.segmentEndOffset(segment);

@@ -19,6 +19,7 @@ import io.rowlock.log.journal.Journal;
 import io.rowlock.log.journal.JournalConfig;
 import io.rowlock.log.journal.JournalDirectory;
 import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.log.retention.ArrivalMarker;
 import io.rowlock.ports.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ public final class LogDirectory implements AutoCloseable {
 
     private final PartitionDirectories directories;
     private final LogRegistry registry;
+    private final long arrivalsSinceMillis;
 
     private volatile Journal journal;
 
@@ -83,6 +85,8 @@ public final class LogDirectory implements AutoCloseable {
         this.caseConflicts = new CaseConflicts(disk, root, LOCK);
         this.directories = new PartitionDirectories(environment, root, caseConflicts);
         this.registry = new LogRegistry(disk, root, cleanShutdownEpoch.isPresent());
+        this.arrivalsSinceMillis =
+                ArrivalMarker.arrivalsSince(disk, root, environment.clock().wallMillis());
     }
 
     /**
@@ -149,6 +153,11 @@ public final class LogDirectory implements AutoCloseable {
     /** The logs whose files were removed since the last process. The cluster must know of them before any log is opened. */
     public List<MissingLog> missingLogs() {
         return registry.missingLogs();
+    }
+
+    /** See {@link ArrivalMarker}. */
+    public long arrivalsSinceMillis() {
+        return arrivalsSinceMillis;
     }
 
     public Journal journal() {

@@ -16,6 +16,8 @@ public final class LogFiles {
     public static final String TRANSACTION_CHECKSUMS = ".txncrc";
     public static final String SNAPSHOT = ".snapshot";
     public static final String EPOCHS = "leader-epoch-checkpoint";
+    public static final String ARRIVALS = "arrival-times";
+    public static final String UNSYNCED_ARRIVALS = "arrival-times.unsynced";
     public static final String EVICTED_PRODUCERS = "evicted-producers";
     public static final String METADATA = "partition.metadata";
     /** An empty file that records a failed sync. See {@link SyncFailureMarker}. */

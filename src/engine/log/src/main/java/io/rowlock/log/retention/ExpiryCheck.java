@@ -13,6 +13,9 @@ import java.io.IOException;
  * That exception is the steady state, so retention does not read everything once more. Serves one retention check of one log.
  *
  * <p>Records that cannot be read count as being as old as the last write to their file.
+ *
+ * <p>Release 1.2.0 stored no arrival times. The last write to a file stands in for them only if it precedes the {@link ArrivalMarker}, so
+ * no later copy or rewrite renews it. A segment that has no timestamp either counts from the marker at the earliest.
  */
 public final class ExpiryCheck {
 
@@ -20,16 +23,26 @@ public final class ExpiryCheck {
     static final long SCAN_BYTES_MAX = 256L << 20;
 
     private final long validatedSinceMillis;
+    private final long arrivalsSinceMillis;
     private final long scanBytesMax;
     private long scannedBytes;
     private boolean incomplete;
 
-    /** @param validatedSinceMillis see {@link TimestampValidationMarker} */
+    /** A check that takes no file's last write for an arrival. */
     public ExpiryCheck(long validatedSinceMillis) {
-        this(validatedSinceMillis, SCAN_BYTES_MAX);
+        this(validatedSinceMillis, 0);
     }
 
-    ExpiryCheck(long validatedSinceMillis, long scanBytesMax) {
+    /**
+     * @param validatedSinceMillis see {@link TimestampValidationMarker}
+     * @param arrivalsSinceMillis see {@link ArrivalMarker}
+     */
+    public ExpiryCheck(long validatedSinceMillis, long arrivalsSinceMillis) {
+        this(validatedSinceMillis, arrivalsSinceMillis, SCAN_BYTES_MAX);
+    }
+
+    ExpiryCheck(long validatedSinceMillis, long arrivalsSinceMillis, long scanBytesMax) {
+        this.arrivalsSinceMillis = arrivalsSinceMillis;
         this.validatedSinceMillis = validatedSinceMillis;
         this.scanBytesMax = scanBytesMax;
     }
@@ -41,12 +54,17 @@ public final class ExpiryCheck {
 
     /** Whether all records of segment {@code i} are older than {@code cutoffMillis}. Blocks on the disk. */
     public boolean isExpired(LogView view, int i, long cutoffMillis) throws IOException {
+        SegmentFile file = view.segmentFile(i);
+        long lastWrite = file.lastModifiedMillis();
+        boolean hasNoTime = view.ageStartMillis(i) < 0;
+        if ((hasNoTime && arrivalsSinceMillis >= cutoffMillis)
+                || (lastWrite >= cutoffMillis && (hasNoTime || lastWrite < arrivalsSinceMillis))) {
+            return false;
+        }
         MaxTimestampScan scan = view.timestampScan(i);
         int size = view.segmentSizeInBytes(i);
         int unscanned = size - scan.scannedBytes();
         if (unscanned > 0) {
-            SegmentFile file = view.segmentFile(i);
-            long lastWrite = file.lastModifiedMillis();
             if (lastWrite > validatedSinceMillis && lastWrite < cutoffMillis) {
                 return true;
             }

@@ -7,7 +7,7 @@ import java.io.IOException;
  * size limit, or with only expired records.
  *
  * <p>Records at or above the high watermark are always kept. Unlike in Kafka, the active segment is deleted too if
- * it lies entirely below the log start offset.
+ * it lies entirely below the log start offset, and a record's age counts from its {@linkplain ArrivalTimes arrival} too.
  */
 public final class RetentionPolicy {
 
@@ -35,14 +35,11 @@ public final class RetentionPolicy {
 
         int segmentSizeInBytes(int i);
 
-        /** The largest timestamp in milliseconds. May block on the disk. */
-        long largestTimestamp(int i) throws IOException;
-
-        /** The wall-clock time of the last write to the segment's file. May block on the disk. */
-        long lastWriteMillis(int i) throws IOException;
+        /** The later of the segment's largest timestamp and its last arrival, or -1 if it has neither. May block on the disk. */
+        long ageStartMillis(int i) throws IOException;
     }
 
-    /** Verifies a segment that has expired according to {@link Segments#largestTimestamp}. */
+    /** Verifies a segment that has expired according to {@link Segments#ageStartMillis}. */
     @FunctionalInterface
     public interface Expiry {
         /** Whether all records of segment {@code i} are older than {@code cutoffMillis}. May block on the disk. */
@@ -104,14 +101,10 @@ public final class RetentionPolicy {
         return gone;
     }
 
-    /** Consumers get their whole delay also for records that arrive with old timestamps, as in a backfill. */
     private boolean hasExpired(int i, RetentionConfig config, long nowMillis) throws IOException {
-        long end = segments.segmentEndOffset(i);
-        long millisMax = config.maxAgeMillis(end);
-        long delay = config.hold().delayMillis(end);
+        long millisMax = config.maxAgeMillis(segments.segmentEndOffset(i));
         return millisMax != Long.MAX_VALUE
-                && nowMillis - segments.largestTimestamp(i) > millisMax
-                && (delay == 0 || nowMillis - segments.lastWriteMillis(i) > delay)
+                && nowMillis - segments.ageStartMillis(i) > millisMax
                 && expiry.isExpired(i, nowMillis - millisMax);
     }
 }

@@ -11,6 +11,7 @@ import io.rowlock.log.index.OffsetIndexEntries;
 import io.rowlock.log.index.RecentBatches;
 import io.rowlock.log.index.TimeIndex;
 import io.rowlock.log.index.TimeIndexEntries;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.TransactionIndexChecksums;
 import io.rowlock.log.transaction.TransactionIndexEntries;
@@ -138,6 +139,11 @@ public final class ActiveSegment {
         return timestampScan;
     }
 
+    /** The largest timestamp of the first batch, or -1. */
+    public long firstTimestamp() {
+        return firstTimestamp;
+    }
+
     public long maxTimestamp() {
         return maxTimestamp;
     }
@@ -146,17 +152,21 @@ public final class ActiveSegment {
         return maxTimestampOffset;
     }
 
-    /** Whether the batch must go to a new segment, by Kafka's rules. */
-    public boolean shouldRoll(RecordBatch batch, LogConfig config, long jitterMillis, long nowMillis) {
+    /**
+     * Whether the batch must go to a new segment, by Kafka's rules. Late records count with their arrival. A steady flow of them with one old
+     * timestamp would otherwise never end the segment, and keep its first records from expiring.
+     */
+    public boolean shouldRoll(
+            RecordBatch batch, ArrivalTimes arrivals, LogConfig config, long jitterMillis, long nowMillis) {
         if (batch.lastOffset() - baseOffset > Integer.MAX_VALUE) {
             return true;
         }
         if (size == 0) {
             return false;
         }
-        long waited = firstTimestamp >= 0 && batch.maxTimestamp() >= 0
-                ? batch.maxTimestamp() - firstTimestamp
-                : nowMillis - createdMillis;
+        long first = Math.max(firstTimestamp, arrivals.of(baseOffset));
+        long last = Math.max(batch.maxTimestamp(), arrivals.latest());
+        long waited = first >= 0 && last >= 0 ? last - first : nowMillis - createdMillis;
         return batch.sizeInBytes() > config.segmentBytes() - size
                 || waited > config.segmentMillis() - jitterMillis
                 || aborted.sizeInBytes() > config.indexMaxBytes()

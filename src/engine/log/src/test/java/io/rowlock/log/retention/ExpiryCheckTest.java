@@ -63,7 +63,7 @@ class ExpiryCheckTest {
         append(batch(codec, OLD, START));
         log.roll();
         assertThat(firstKept()).isEqualTo(1);
-        assertThat(log.view().largestTimestamp(1)).isEqualTo(START);
+        assertThat(log.view().ageStartMillis(1)).isEqualTo(START);
         clock.advance(WEEK);
         assertThat(firstKept()).isEqualTo(1);
         clock.advance(Duration.ofMillis(1));
@@ -119,10 +119,10 @@ class ExpiryCheckTest {
             size = append(batch(CompressionType.NONE, OLD));
             log.roll();
         }
-        ExpiryCheck first = new ExpiryCheck(Long.MAX_VALUE, size + 1);
+        ExpiryCheck first = new ExpiryCheck(Long.MAX_VALUE, 0, size + 1);
         assertThat(log.view().firstRetainedOffset(RETENTION, 3, START, first)).isEqualTo(2);
         assertThat(first.isIncomplete()).isTrue();
-        ExpiryCheck second = new ExpiryCheck(Long.MAX_VALUE, size + 1);
+        ExpiryCheck second = new ExpiryCheck(Long.MAX_VALUE, 0, size + 1);
         assertThat(log.view().firstRetainedOffset(RETENTION, 3, START, second)).isEqualTo(3);
         assertThat(second.isIncomplete()).isFalse();
     }

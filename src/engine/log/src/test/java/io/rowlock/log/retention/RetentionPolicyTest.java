@@ -43,13 +43,8 @@ class RetentionPolicyTest {
         }
 
         @Override
-        public long largestTimestamp(int i) {
+        public long ageStartMillis(int i) {
             return timestamps.get(i);
-        }
-
-        @Override
-        public long lastWriteMillis(int i) {
-            return NOW - 50;
         }
 
         long end() {
@@ -73,14 +68,14 @@ class RetentionPolicyTest {
     }
 
     @Test
-    void aHoldLastsForItsDelayAfterTheLastWrite() throws IOException {
+    void aHoldAddsItsDelayToTheLimit() throws IOException {
         RetentionConfig config = new RetentionConfig(true, 10, UNLIMITED, 0);
         RetentionPolicy.Expiry confirmed = (i, cutoff) -> true;
         assertThat(RetentionPolicy.firstRetainedOffset(
-                        THREE, 30, config.with(new ConsumerHold(10, 50)), NOW, confirmed))
+                        THREE, 30, config.with(new ConsumerHold(10, 190)), NOW, confirmed))
                 .isEqualTo(10);
         assertThat(RetentionPolicy.firstRetainedOffset(
-                        THREE, 30, config.with(new ConsumerHold(10, 49)), NOW, confirmed))
+                        THREE, 30, config.with(new ConsumerHold(10, 89)), NOW, confirmed))
                 .isEqualTo(30);
     }
 
@@ -178,7 +173,7 @@ class RetentionPolicyTest {
     private static boolean mayGo(Log log, int i, long highWatermark, long millis, long bytes) {
         long after = log.sizes().stream().skip(i + 1L).mapToLong(size -> size).sum();
         boolean tooMany = bytes >= 0 && after >= bytes;
-        boolean tooOld = millis >= 0 && NOW - log.largestTimestamp(i) > millis;
+        boolean tooOld = millis >= 0 && NOW - log.ageStartMillis(i) > millis;
         return log.segmentEndOffset(i) <= highWatermark && (tooMany || tooOld);
     }
 }

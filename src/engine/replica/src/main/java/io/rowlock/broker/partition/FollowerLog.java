@@ -47,13 +47,11 @@ public final class FollowerLog {
      * disk is full, the call completes after a delay with the unchanged position.
      *
      * @param records whole batches, or empty to pass only the offsets; this method takes over the reference
-     * @param leaderHighWatermark from the same response
-     * @param leaderLogStart the leader's log start offset
+     * @param leaderOffsets from the same response
      * @param host the event loop that received the records, which writes them if the owner is idle
      */
     public CompletionStage<FollowResult> appendFromLeader(
-            int leaderEpoch, ByteBuf records, long leaderHighWatermark, long leaderLogStart, Executor host) {
-        LeaderOffsets leaderOffsets = new LeaderOffsets(leaderHighWatermark, leaderLogStart);
+            int leaderEpoch, ByteBuf records, LeaderOffsets leaderOffsets, Executor host) {
         CompletableFuture<FollowResult> result = new CompletableFuture<>();
         owner.execute(
                 partition, ifFollowing(leaderEpoch, appendTask(records, leaderEpoch, leaderOffsets), result), host);

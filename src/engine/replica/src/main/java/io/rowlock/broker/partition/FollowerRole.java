@@ -185,7 +185,8 @@ final class FollowerRole implements Role {
         if (leaderOffsets.logStartOffset() > log.startOffset()) {
             adopt(leaderOffsets);
         }
-        if (!log.reserveAsFollower(bytes, partition.isInSync()) || !log.appendAsFollower(records)) {
+        if (!log.reserveAsFollower(bytes, partition.isInSync())
+                || !log.appendAsFollower(records, leaderOffsets.arrivals())) {
             completeAfterDelay(done, bytes);
         } else {
             if (rejections != null) {

@@ -12,6 +12,7 @@ import io.rowlock.log.StageResult;
 import io.rowlock.log.SyncRequest;
 import io.rowlock.log.TruncationPostponedException;
 import io.rowlock.log.producer.ActiveProducer;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.transaction.LinkBoundary;
 import io.rowlock.protocol.ErrorCode;
 import java.io.IOException;
@@ -199,6 +200,7 @@ final class ReplicaLog {
     /** See {@link PartitionLog#stage}. After an I/O error it fails the replica and rejects the batch. */
     StageResult stage(ByteBuf batch, int leaderEpoch, AppendOrigin origin) {
         try {
+            requireOpen().stampArrival(batch, origin);
             return requireOpen().stage(batch, leaderEpoch, origin);
         } catch (IOException e) {
             listener.onFailure("cannot append", e);
@@ -212,8 +214,8 @@ final class ReplicaLog {
     }
 
     /** Writes fetched records, for which space is reserved. Returns whether that succeeded. */
-    boolean appendAsFollower(ByteBuf records) {
-        return write(current -> current.appendAsFollower(records));
+    boolean appendAsFollower(ByteBuf records, ArrivalTimes arrivals) {
+        return write(current -> current.appendAsFollower(records, arrivals));
     }
 
     private boolean write(Change write) {

@@ -3,6 +3,7 @@ package io.rowlock.broker.replication;
 import io.netty.buffer.ByteBuf;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.protocol.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,8 @@ sealed interface FetchPartitionResult {
     PartitionId partition();
 
     /** @param records the receiver must release this reference */
-    record Fetched(PartitionId partition, ByteBuf records, long highWatermark, long logStartOffset)
+    record Fetched(
+            PartitionId partition, ByteBuf records, long highWatermark, long logStartOffset, ArrivalTimes arrivals)
             implements FetchPartitionResult {}
 
     /** No records, but possibly a new high watermark or log start offset. */

@@ -3,6 +3,7 @@ package io.rowlock.broker.replication;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.broker.partition.fetch.ArrivalsField;
 import io.rowlock.broker.partition.fetch.FetchPosition;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.protocol.BufferRecords;
@@ -379,7 +380,8 @@ final class FetcherSession {
         }
         if (records != null && records.isReadable()) {
             return current
-                    ? new FetchPartitionResult.Fetched(id, records, data.highWatermark(), data.logStartOffset())
+                    ? new FetchPartitionResult.Fetched(
+                            id, records, data.highWatermark(), data.logStartOffset(), ArrivalsField.read(data))
                     : null;
         }
         return number >= partition.firstRequest

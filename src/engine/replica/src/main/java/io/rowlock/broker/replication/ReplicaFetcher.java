@@ -11,9 +11,11 @@ import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionListener;
 import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.replication.FetcherSession.Outcome;
 import io.rowlock.broker.replication.FetcherSession.SendTime;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.net.peer.PeerConnection;
 import io.rowlock.ports.Scheduler.Timer;
 import io.rowlock.ports.async.SerialExecutor;
@@ -377,8 +379,7 @@ final class ReplicaFetcher {
                     .appendFromLeader(
                             followed.leaderEpoch,
                             Unpooled.EMPTY_BUFFER,
-                            progress.highWatermark(),
-                            progress.logStartOffset(),
+                            new LeaderOffsets(progress.highWatermark(), progress.logStartOffset(), ArrivalTimes.NONE),
                             host)
                     .whenComplete((result, failure) -> {});
         } else {
@@ -395,7 +396,10 @@ final class ReplicaFetcher {
         FollowerLog log = followed.partition.followerLog();
         if (fetchResult instanceof FetchPartitionResult.Fetched fetched) {
             return log.appendFromLeader(
-                    followed.leaderEpoch, fetched.records(), fetched.highWatermark(), fetched.logStartOffset(), host);
+                    followed.leaderEpoch,
+                    fetched.records(),
+                    new LeaderOffsets(fetched.highWatermark(), fetched.logStartOffset(), fetched.arrivals()),
+                    host);
         }
         if (fetchResult instanceof FetchPartitionResult.Diverged diverged) {
             return log.truncate(followed.leaderEpoch, diverged.end());

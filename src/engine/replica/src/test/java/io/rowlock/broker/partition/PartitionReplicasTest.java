@@ -20,11 +20,13 @@ import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
 import io.rowlock.broker.partition.fetch.FetchPosition;
 import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
 import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.broker.partition.isr.LeaseMonitor;
 import io.rowlock.broker.partition.maintenance.IsrShrinkTask;
 import io.rowlock.log.TopicPartition;
 import io.rowlock.log.epoch.EpochEnd;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.testkit.DiskFaults;
@@ -695,6 +697,11 @@ class PartitionReplicasTest {
 
     private static CompletionStage<FollowResult> fromLeader(
             Partition follower, int leaderEpoch, ByteBuf records, long highWatermark, long logStart) {
-        return follower.followerLog().appendFromLeader(leaderEpoch, records, highWatermark, logStart, Runnable::run);
+        return follower.followerLog()
+                .appendFromLeader(
+                        leaderEpoch,
+                        records,
+                        new LeaderOffsets(highWatermark, logStart, ArrivalTimes.NONE),
+                        Runnable::run);
     }
 }

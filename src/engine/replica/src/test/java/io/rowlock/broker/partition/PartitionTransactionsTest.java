@@ -7,12 +7,14 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.image.PartitionInfo;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
 import io.rowlock.broker.partition.storage.GroupCommitDelay;
 import io.rowlock.broker.partition.transaction.OpenTransaction;
 import io.rowlock.broker.partition.transaction.TransactionMarker;
 import io.rowlock.broker.partition.transaction.TransactionVerifier;
 import io.rowlock.broker.partition.transaction.TransactionalWrite;
 import io.rowlock.log.ReadResult;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.EndTransactionMarker;
 import io.rowlock.protocol.ErrorCode;
@@ -232,9 +234,13 @@ class PartitionTransactionsTest {
         ByteBuf marker = new EndTransactionMarker(true, 0).toBatch(PRODUCER, (short) 0, 1);
         new RecordBatch(marker).setBaseOffset(1);
         new RecordBatch(marker).setPartitionLeaderEpoch(1);
-        done(partition.followerLog().appendFromLeader(1, marker, 1, 0, Runnable::run));
+        done(partition
+                .followerLog()
+                .appendFromLeader(1, marker, new LeaderOffsets(1, 0, ArrivalTimes.NONE), Runnable::run));
         assertThat(partition.view().lastStableOffset()).isZero();
-        done(partition.followerLog().appendFromLeader(1, Unpooled.EMPTY_BUFFER, 2, 0, Runnable::run));
+        done(partition
+                .followerLog()
+                .appendFromLeader(1, Unpooled.EMPTY_BUFFER, new LeaderOffsets(2, 0, ArrivalTimes.NONE), Runnable::run));
         assertThat(partition.view().lastStableOffset()).isEqualTo(2);
         assertThat(write(abort(0, 1))).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }

@@ -10,6 +10,7 @@ import io.rowlock.broker.partition.PartitionView.Status;
 import io.rowlock.broker.partition.SimulatedPartitions.Append;
 import io.rowlock.broker.partition.fetch.FetchPosition;
 import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
 import io.rowlock.broker.partition.isr.AlterPartitionManager;
 import io.rowlock.broker.partition.isr.FollowerSession;
 import io.rowlock.broker.partition.storage.LogSnapshot;
@@ -428,7 +429,10 @@ public final class ReplicaSimulation {
                 () -> follower.partition()
                         .followerLog()
                         .appendFromLeader(
-                                from.leaderEpoch(), records, view.highWatermark(), log.startOffset(), Runnable::run)
+                                from.leaderEpoch(),
+                                records,
+                                new LeaderOffsets(view.highWatermark(), log.startOffset(), log.arrivals()),
+                                Runnable::run)
                         .toCompletableFuture());
     }
 

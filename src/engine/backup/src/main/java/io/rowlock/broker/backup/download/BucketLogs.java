@@ -26,6 +26,7 @@ import io.rowlock.log.LogEnvironment;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.TimestampOffset;
 import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.ports.Scheduler;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -229,6 +230,11 @@ public final class BucketLogs implements RemoteLogs {
                 .mapToLong(Extent::maxTimestamp)
                 .max()
                 .orElse(-1);
+    }
+
+    @Override
+    public ArrivalTimes arrivals(Partition partition, LogSnapshot log) {
+        return index(partition).arrivals().truncateFromEnd(log.startOffset()).plus(log.arrivals(), 0, Long.MAX_VALUE);
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.cluster.link.LinkedTopic;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.fetch.FollowResult;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.producer.ActiveProducer;
@@ -216,7 +217,11 @@ final class LeaderCatchUp {
     private CompletionStage<FollowResult> append(ByteBuf batches, PartitionIndex index) {
         return partition
                 .followerLog()
-                .appendFromLeader(leaderEpoch, batches, index.recordsEnd(), index.start(), Runnable::run);
+                .appendFromLeader(
+                        leaderEpoch,
+                        batches,
+                        new LeaderOffsets(index.recordsEnd(), index.start(), index.arrivals()),
+                        Runnable::run);
     }
 
     /** A chunk ends below the last stable offset, so each of its transactions had an outcome. The markers after it are lost. */

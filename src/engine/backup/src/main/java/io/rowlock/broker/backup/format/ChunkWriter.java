@@ -145,6 +145,7 @@ public final class ChunkWriter {
                 end,
                 before.tiered(),
                 epochs,
-                Stream.concat(before.extents().stream(), Stream.of(chunk)).toList());
+                Stream.concat(before.extents().stream(), Stream.of(chunk)).toList(),
+                before.arrivals());
     }
 }

@@ -1,6 +1,7 @@
 package io.rowlock.broker.backup.format;
 
 import io.rowlock.broker.cluster.image.PartitionId;
+import io.rowlock.log.retention.ArrivalTimes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,7 +167,13 @@ public final class ExtentTree {
         // Even an emptied index keeps its last epoch, by which a replica that lacks the deleted offsets is recognized.
         long end = Math.max(offset, index.end());
         long start = extents.isEmpty() ? end : offset;
-        return new PartitionIndex(start, end, index.tiered(), index.epochs().truncateFromStart(start), extents);
+        return new PartitionIndex(
+                start,
+                end,
+                index.tiered(),
+                index.epochs().truncateFromStart(start),
+                extents,
+                extents.isEmpty() ? ArrivalTimes.NONE : index.arrivals().truncateFromStart(start));
     }
 
     /** Drops the records from {@code offset} on, which is the start of a batch. */
@@ -181,7 +188,8 @@ public final class ExtentTree {
                         offset,
                         index.tiered(),
                         index.epochs().truncateFromEnd(Math.min(offset, last.end())),
-                        extents);
+                        extents,
+                        index.arrivals().truncateFromEnd(offset));
             }
             if (last.start() < offset) {
                 extents.addAll(children(last));

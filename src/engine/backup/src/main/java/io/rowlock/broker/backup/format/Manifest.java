@@ -26,8 +26,6 @@ public record Manifest(
         Map<String, ObjectId> sections,
         Map<PartitionId, Listing> partitions) {
 
-    private static final int FORMAT = 1;
-
     /**
      * @param evictableEnd replicas may evict the records below it. The preceding manifest lists them too, so every manifest with this
      *     number does, whichever of them a restored PostgreSQL adopts
@@ -75,7 +73,7 @@ public record Manifest(
     }
 
     private void write(DataOutputStream out) throws IOException {
-        out.writeInt(FORMAT);
+        out.writeInt(PartitionIndex.formatOf(partitions.values().stream().map(Listing::index)));
         out.writeUTF(clusterId);
         out.writeUTF(id.toString());
         out.writeLong(recoverableAtMillis);
@@ -99,10 +97,7 @@ public record Manifest(
     }
 
     private static Manifest read(DataInputStream in) throws IOException {
-        int format = in.readInt();
-        if (format != FORMAT) {
-            throw new IOException("has format " + format + ", which a later release has written");
-        }
+        PartitionIndex.requireKnownFormat(in.readInt());
         return new Manifest(
                 in.readUTF(),
                 Objects.requireNonNull(ManifestId.parse(in.readUTF())),

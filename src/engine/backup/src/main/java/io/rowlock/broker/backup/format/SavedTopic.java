@@ -27,7 +27,6 @@ public record SavedTopic(
         boolean complete,
         List<List<Integer>> replicas,
         List<PartitionIndex> indexes) {
-    private static final int FORMAT = 1;
 
     public static SavedTopic of(TopicInfo topic, Function<PartitionId, PartitionIndex> index, boolean complete) {
         List<PartitionIndex> indexes = topic.partitions().stream()
@@ -59,7 +58,7 @@ public record SavedTopic(
     }
 
     void write(DataOutputStream out) throws IOException {
-        out.writeInt(FORMAT);
+        out.writeInt(PartitionIndex.formatOf(indexes.stream()));
         out.writeUTF(id.toString());
         out.writeUTF(name);
         Encoding.writeList(
@@ -79,10 +78,7 @@ public record SavedTopic(
     }
 
     static SavedTopic read(DataInputStream in) throws IOException {
-        int format = in.readInt();
-        if (format != FORMAT) {
-            throw new IOException("has format " + format + ", which a later release has written");
-        }
+        PartitionIndex.requireKnownFormat(in.readInt());
         return new SavedTopic(
                 UUID.fromString(in.readUTF()),
                 in.readUTF(),

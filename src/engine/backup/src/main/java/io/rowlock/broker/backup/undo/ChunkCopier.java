@@ -72,7 +72,8 @@ final class ChunkCopier {
                         source.tiered(),
                         source.epochs(),
                         Stream.concat(copy.extents().stream(), Stream.of(copy(next)))
-                                .toList());
+                                .toList(),
+                        source.arrivals());
         return new ExtentTree(bucket, to).fold(longer, generation, node::nonce);
     }
 

@@ -14,12 +14,15 @@ import io.rowlock.broker.backup.state.BucketContext;
 import io.rowlock.broker.backup.state.LogComparison;
 import io.rowlock.broker.cluster.backup.BackupState;
 import io.rowlock.broker.cluster.backup.DeletedRecords;
+import io.rowlock.broker.cluster.feature.Feature;
+import io.rowlock.broker.cluster.feature.FeatureLevels;
 import io.rowlock.broker.cluster.image.PartitionId;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.remote.RemoteConfig;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.ReadResult;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.retention.RetentionConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -89,7 +92,7 @@ final class IndexUpdate {
      *     leader would evict by that manifest, and an untiered index would take those records for deleted
      */
     PartitionIndex trim(PartitionIndex before, boolean evictable) throws IOException {
-        PartitionIndex index = truncate(before);
+        PartitionIndex index = withArrivals(truncate(before), before.end());
         if (erasures.holdsBackTiering()) {
             return tree.dropBefore(index, log.startOffset());
         }
@@ -138,16 +141,17 @@ final class IndexUpdate {
 
     private PartitionIndex applyRetention(PartitionIndex before) throws IOException {
         RetentionConfig retention = partition.retention();
+        ArrivalTimes arrivals = before.arrivals().plus(log.arrivals(), log.startOffset(), before.end());
         PartitionIndex index = before;
         while (retention.deleteEnabled() && !index.extents().isEmpty()) {
             Extent first = index.extents().get(0);
             boolean excess = retention.bytes() != RetentionConfig.UNLIMITED
                     && index.bytes() - first.bytes() >= retention.bytes();
-            if (!hasExpired(first, retention) && !excess) {
+            if (!hasExpired(first, arrivals, retention) && !excess) {
                 break;
             }
             long expiredEnd = index.extents().stream()
-                    .takeWhile(each -> hasExpired(each, retention))
+                    .takeWhile(each -> hasExpired(each, arrivals, retention))
                     .mapToLong(Extent::end)
                     .max()
                     .orElse(first.end());
@@ -161,9 +165,18 @@ final class IndexUpdate {
         return index;
     }
 
-    private boolean hasExpired(Extent extent, RetentionConfig retention) {
-        return extent.maxTimestamp() >= 0
-                && node.clock().wallMillis() - extent.maxTimestamp() > retention.maxAgeMillis(extent.end());
+    private boolean hasExpired(Extent extent, ArrivalTimes arrivals, RetentionConfig retention) {
+        long ageStart = Math.max(extent.maxTimestamp(), arrivals.of(extent.end() - 1));
+        return ageStart >= 0 && node.clock().wallMillis() - ageStart > retention.maxAgeMillis(extent.end());
+    }
+
+    /** Adds the log's arrival times from this offset on. An index without any also takes those of its earlier uploads. */
+    private PartitionIndex withArrivals(PartitionIndex index, long from) {
+        if (log.arrivals().isEmpty() || !FeatureLevels.finalizedIn(node.image()).isEnabled(Feature.SAFE_DEFAULTS)) {
+            return index;
+        }
+        ArrivalTimes known = index.arrivals();
+        return index.withArrivals(known.plus(log.arrivals(), known.isEmpty() ? index.start() : from, index.end()));
     }
 
     /**
@@ -187,7 +200,10 @@ final class IndexUpdate {
     private PartitionIndex upload(ChunkWriter chunk, PartitionIndex index) throws IOException {
         return chunk.blockCount() == 0
                 ? index
-                : tree.fold(chunk.upload(node.bucket(), id, generation, node.nonce()), generation, node::nonce);
+                : tree.fold(
+                        withArrivals(chunk.upload(node.bucket(), id, generation, node.nonce()), index.end()),
+                        generation,
+                        node::nonce);
     }
 
     /** Replaces the first chunk if it has records below the log start. It reads the bucket, because the others may be evicted. */

@@ -64,9 +64,12 @@ record RetentionChange(TopicSettings before, TopicSettings after, long atMillis)
         long start = partition.startOffset(log);
         long end = Math.max(start, view.highWatermark());
         long bySize = Math.max(endsTiering() ? log.startOffset() : start, startBySize(partition, log, end));
+        long cutoff = Math.max(0, atMillis - after.retentionMs());
+        long byArrival = partition.remote().arrivals(partition, log).firstOffsetSince(cutoff);
         CompletionStage<Long> byAge = expiresSooner()
-                ? TimestampLookup.firstAtOrAfter(partition, log, Math.max(0, atMillis - after.retentionMs()), end)
-                        .thenApply(found -> found.map(TimestampOffset::offset).orElse(end))
+                ? TimestampLookup.firstAtOrAfter(partition, log, cutoff, end)
+                        .thenApply(found -> Math.min(
+                                byArrival, found.map(TimestampOffset::offset).orElse(end)))
                 : CompletableFuture.completedFuture(start);
         return byAge.thenApply(offset -> Math.max(offset, bySize))
                 .thenApply(kept -> new Count(

@@ -2,6 +2,8 @@ package io.rowlock.broker.api.fetch;
 
 import io.rowlock.broker.partition.FetchVisibility;
 import io.rowlock.broker.partition.Partition;
+import io.rowlock.broker.partition.fetch.ArrivalsField;
+import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.protocol.ErrorCode;
 import io.rowlock.protocol.message.FetchResponse;
 import io.rowlock.protocol.message.FetchResponse.EpochEndOffset;
@@ -136,6 +138,13 @@ final class FetchResponseBuilder {
             data.setDivergingEpoch(new EpochEndOffset()
                     .setEpoch(result.diverging().epoch())
                     .setEndOffset(result.diverging().endOffset()));
+        }
+        Partition partition = result.target().partition();
+        LogSnapshot log = limits.forReplica() && partition != null && result.slice() != null
+                ? partition.view().snapshot()
+                : null;
+        if (log != null) {
+            ArrivalsField.write(data, log.arrivals(), result.target().fetchOffset());
         }
         return data;
     }

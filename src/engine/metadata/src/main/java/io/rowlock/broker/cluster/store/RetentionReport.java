@@ -10,7 +10,7 @@ import java.util.UUID;
  * @param bytes the size of all segments
  * @param oldestOffset the base offset of the oldest segment, at or before {@code logStartOffset}
  * @param oldestBytes the size of the oldest segment
- * @param oldestTimestamp the newest timestamp in the oldest segment, in milliseconds; -1 if it has none
+ * @param oldestTimestamp the newest timestamp or arrival in the oldest segment, in milliseconds; -1 if it has none
  * @param deletePolicy whether {@code cleanup.policy} includes {@code delete}
  * @param retentionMs the effective {@code retention.ms}; -1 for no limit
  * @param retentionBytes the effective {@code retention.bytes}; -1 for no limit

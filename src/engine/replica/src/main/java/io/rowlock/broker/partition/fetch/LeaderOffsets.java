@@ -1,4 +1,6 @@
 package io.rowlock.broker.partition.fetch;
 
-/** The leader's high watermark and log start offset, from a fetch response. */
-public record LeaderOffsets(long highWatermark, long logStartOffset) {}
+import io.rowlock.log.retention.ArrivalTimes;
+
+/** The leader's high watermark and log start offset, and the arrival times of the records, from a fetch response. */
+public record LeaderOffsets(long highWatermark, long logStartOffset, ArrivalTimes arrivals) {}

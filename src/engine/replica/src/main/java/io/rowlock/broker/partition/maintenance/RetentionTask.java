@@ -138,7 +138,7 @@ public final class RetentionTask {
                 return;
             }
             RetentionConfig retention = limitsOf(partition, view);
-            ExpiryCheck expiry = new ExpiryCheck(validatedSince);
+            ExpiryCheck expiry = new ExpiryCheck(validatedSince, directory.arrivalsSinceMillis());
             try {
                 long firstRetained = partition.settings().remote().tiered()
                         ? firstLocalOffset(partition, view, log, expiry)

@@ -5,6 +5,7 @@ import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.log.TimestampOffset;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.epoch.LeaderEpochs;
+import io.rowlock.log.retention.ArrivalTimes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +70,11 @@ public interface RemoteLogs {
     /** An upper bound of the timestamps below {@code localStart} of a tiered partition, or -1. */
     default long maxTimestamp(Partition partition, long localStart) {
         return -1;
+    }
+
+    /** The arrival times of the partition's records, including the evicted ones. */
+    default ArrivalTimes arrivals(Partition partition, LogSnapshot log) {
+        return log.arrivals();
     }
 
     /** Estimates the offset from which the bucket has this many bytes of the partition. */

@@ -51,7 +51,7 @@ public final class RetentionReporter {
                     log.sizeInBytes(),
                     log.firstSegmentOffset(),
                     log.firstSegmentBytes(),
-                    log.firstSegmentTimestamp(),
+                    log.firstSegmentAgeStart(),
                     retention.deleteEnabled(),
                     retention.millis(),
                     retention.bytes());

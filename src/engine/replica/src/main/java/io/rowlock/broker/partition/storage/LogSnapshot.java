@@ -13,6 +13,7 @@ import io.rowlock.log.compaction.CompactionConfig;
 import io.rowlock.log.directory.LogDirectory.Checkpoint;
 import io.rowlock.log.epoch.EpochEnd;
 import io.rowlock.log.file.FileRecords;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.retention.ExpiryCheck;
 import io.rowlock.log.retention.RetentionConfig;
 import java.io.IOException;
@@ -65,10 +66,14 @@ public final class LogSnapshot {
         return view.segmentSizeInBytes(0);
     }
 
-    /** The largest timestamp of the oldest segment in milliseconds, or -1. Blocks on the disk. */
-    public long firstSegmentTimestamp() throws IOException {
-        long newest = view.largestTimestamp(0);
-        return newest == Long.MAX_VALUE ? -1 : newest;
+    /** The time from which the age of the oldest segment counts, or -1. Blocks on the disk. */
+    public long firstSegmentAgeStart() throws IOException {
+        return firstSegmentBytes() == 0 ? -1 : view.ageStartMillis(0);
+    }
+
+    /** Without the evicted records of a tiered partition. */
+    public ArrivalTimes arrivals() {
+        return view.arrivals();
     }
 
     /** See {@link LogView#firstRetainedOffset}. Blocks on the disk. */

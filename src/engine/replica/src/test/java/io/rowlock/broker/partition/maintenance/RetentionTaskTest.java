@@ -14,17 +14,18 @@ import io.rowlock.broker.cluster.store.RetentionReport;
 import io.rowlock.broker.partition.Partition;
 import io.rowlock.broker.partition.PartitionView;
 import io.rowlock.broker.partition.SimulatedPartitions;
+import io.rowlock.broker.partition.fetch.LeaderOffsets;
 import io.rowlock.broker.partition.storage.LogSnapshot;
 import io.rowlock.broker.partition.storage.SegmentFileDeleter;
 import io.rowlock.log.LogConfig;
 import io.rowlock.log.ReadResult;
 import io.rowlock.log.ReadResult.FetchSlice;
 import io.rowlock.log.ReadResult.OffsetOutOfRange;
+import io.rowlock.log.retention.ArrivalTimes;
 import io.rowlock.log.retention.RetentionConfig;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.TimestampType;
 import io.rowlock.testkit.DiskFaults;
-import io.rowlock.testkit.SimClock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -199,7 +200,9 @@ class RetentionTaskTest {
 
     @Test
     void aFollowerDeletesAllSegmentsBelowTheLogStartOfItsLeader() throws IOException {
-        follow(2).followerLog().appendFromLeader(6, Unpooled.EMPTY_BUFFER, 3, 3, Runnable::run);
+        follow(2)
+                .followerLog()
+                .appendFromLeader(6, Unpooled.EMPTY_BUFFER, new LeaderOffsets(3, 3, ArrivalTimes.NONE), Runnable::run);
         for (int round = 0; round < 2; round++) {
             node.pass(SimulatedPartitions.RETENTION_INTERVAL);
             node.syncAll();
@@ -351,6 +354,8 @@ class RetentionTaskTest {
         Partition partition = start();
         node.pass(SimulatedPartitions.RETENTION_INTERVAL);
         assertThat(reports.taken).as("nothing is there").isEmpty();
+        // The records have old timestamps, and their arrival is rounded up by 1 s.
+        long arrival = node.clock.wallMillis() + 1_000;
         append(partition, 2);
         reports.away = true;
         node.pass(SimulatedPartitions.RETENTION_INTERVAL);
@@ -359,8 +364,7 @@ class RetentionTaskTest {
         int bytes = node.segmentBytes;
         UUID id = topic.id();
         assertThat(reports.taken)
-                .containsExactly(new RetentionReport(
-                        id, 0, 5, 0, 2, 2L * bytes, 0, bytes, SimClock.START_MILLIS, true, HOUR, -1));
+                .containsExactly(new RetentionReport(id, 0, 5, 0, 2, 2L * bytes, 0, bytes, arrival, true, HOUR, -1));
         node.pass(SimulatedPartitions.RETENTION_INTERVAL);
         assertThat(reports.taken).as("only what changed").hasSize(1);
         node.pass(Duration.ofHours(1));

@@ -1,0 +1,38 @@
+package io.rowlock.log.retention;
+
+import io.rowlock.protocol.record.RecordBatch;
+
+/**
+ * Decides which appends of a leader need an entry in the {@link ArrivalTimes}.
+ *
+ * <p>An entry costs a sync, so its time lies a little in the future, and it covers the late records that follow until then. That margin
+ * starts at 1 s, and grows while late records keep coming. The margin and the tolerance for a timestamp stay within 1 % of a retention
+ * of 100 s or more.
+ */
+public final class LateRecords {
+
+    private static final long MILLIS_MIN = 1_000;
+    private static final long TOLERANCE_MILLIS_MAX = 60_000;
+    private static final long MARGIN_MILLIS_MAX = 600_000;
+
+    private LateRecords() {}
+
+    /** Returns the times with which a log may append the batch at {@code offset}. */
+    public static ArrivalTimes stamp(
+            ArrivalTimes before, RecordBatch batch, long offset, RetentionConfig retention, long nowMillis) {
+        long share = retention.millis() == RetentionConfig.UNLIMITED ? Long.MAX_VALUE : retention.millis() / 100;
+        // Compaction or a trim may leave only the first record.
+        long timestamp = Math.min(batch.baseTimestamp(), batch.maxTimestamp());
+        if (nowMillis <= before.latest()
+                || timestamp >= nowMillis - bounded(share, TOLERANCE_MILLIS_MAX)
+                || batch.isControl()) {
+            return before;
+        }
+        long elapsed = before.isEmpty() ? 0 : nowMillis - before.earliest();
+        return before.plus(offset, nowMillis + bounded(Math.min(share, elapsed / 4), MARGIN_MILLIS_MAX));
+    }
+
+    private static long bounded(long millis, long max) {
+        return Math.max(MILLIS_MIN, Math.min(millis, max));
+    }
+}

@@ -1,0 +1,224 @@
+package io.rowlock.log.retention;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.buffer.ByteBuf;
+import io.rowlock.log.AppendOrigin;
+import io.rowlock.log.LogConfig;
+import io.rowlock.log.LogEnvironment;
+import io.rowlock.log.LogOpenContext;
+import io.rowlock.log.PartitionLog;
+import io.rowlock.log.SyncRequest;
+import io.rowlock.log.compaction.CleanableLog;
+import io.rowlock.log.compaction.CompactionConfig;
+import io.rowlock.log.file.LogFiles;
+import io.rowlock.log.producer.ProducerStateConfig;
+import io.rowlock.protocol.record.CompressionType;
+import io.rowlock.protocol.record.RecordBatch;
+import io.rowlock.protocol.record.RecordBatchBuilder;
+import io.rowlock.testkit.QuietLog;
+import io.rowlock.testkit.SimClock;
+import io.rowlock.testkit.SimDisk;
+import io.rowlock.testkit.SimRandom;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Retention, rolling and compaction of records that arrive with old timestamps, at the default settings. */
+class ArrivalTest {
+
+    private static final Path ROOT = Path.of("/data");
+    private static final Path DIRECTORY = ROOT.resolve("t-0");
+    private static final Duration DAY = Duration.ofDays(1);
+    private static final long OLD = SimClock.START_MILLIS - Duration.ofDays(30).toMillis();
+
+    private final SimDisk disk = new SimDisk(1);
+    private final SimClock clock = new SimClock();
+    private PartitionLog log;
+
+    @BeforeEach
+    void create() throws IOException {
+        disk.useClock(clock);
+        LogFiles.createDurably(disk, ROOT);
+        log = open(DIRECTORY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, RecordBatch.NO_TIMESTAMP})
+    void aLateRecordStaysForTheRetentionAfterItsArrival(long timestamp) throws IOException {
+        append(timestamp);
+        assertExpiresAfter(Duration.ofDays(7));
+    }
+
+    @Test
+    void aRecordThatIsOnTimeNeedsNoFile() throws IOException {
+        append(clock.wallMillis() - 5_000);
+        log.close(true);
+        assertThat(disk.list(DIRECTORY)).noneMatch(name -> name.startsWith(LogFiles.ARRIVALS));
+    }
+
+    @Test
+    void aProcessThatIsKilledBeforeItsSyncKeepsTheArrival() throws IOException {
+        append(OLD);
+        log.close(false);
+        clock.advance(Duration.ofDays(3));
+        log = open(DIRECTORY);
+        assertExpiresAfter(Duration.ofDays(4));
+    }
+
+    @Test
+    void aSyncMakesTheArrivalSurviveAPowerLoss() throws IOException {
+        append(OLD);
+        SyncRequest sync = Objects.requireNonNull(log.durability().captureSync());
+        sync.run();
+        log.durability().completeSync(sync, null);
+        disk.losePower();
+        clock.advance(Duration.ofDays(3));
+        log = open(DIRECTORY);
+        assertExpiresAfter(Duration.ofDays(4));
+    }
+
+    @Test
+    void aCopyOfTheDirectoryWithNewFileTimesKeepsTheArrival() throws IOException {
+        ArrivalMarker.arrivalsSince(disk, ROOT, clock.wallMillis());
+        append(OLD);
+        log.close(true);
+        clock.advance(Duration.ofDays(3));
+        log = open(copy());
+        assertExpiresAfter(Duration.ofDays(4));
+    }
+
+    @Test
+    void damagedTimesLoseNoRecord() throws IOException {
+        append(OLD);
+        log.close(true);
+        disk.replace(DIRECTORY.resolve(LogFiles.ARRIVALS), new byte[3]);
+        clock.advance(DAY);
+        log = open(DIRECTORY);
+        assertThat(log.view().ageStartMillis(0)).isEqualTo(SimClock.START_MILLIS + 1_000);
+
+        log.close(false);
+        disk.deleteIfExists(DIRECTORY.resolve(LogFiles.UNSYNCED_ARRIVALS));
+        QuietLog quiet = new QuietLog(ArrivalFiles.class.getName());
+        try (quiet) {
+            log = open(DIRECTORY);
+        }
+        assertExpiresAfter(Duration.ofDays(7));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSegmentOfAnEarlierReleaseCountsFromItsLastWriteBeforeTheUpgrade(boolean copied) throws IOException {
+        log.stage(batch(clock.wallMillis() - DAY.toMillis()), 0, AppendOrigin.CLIENT);
+        log.write();
+        clock.advance(Duration.ofDays(2));
+        ArrivalMarker.arrivalsSince(disk, ROOT, clock.wallMillis());
+        clock.advance(DAY);
+        if (copied) {
+            log = open(copy());
+        }
+        assertExpiresAfter(Duration.ofDays(copied ? 3 : 4));
+    }
+
+    @Test
+    void aSegmentOfAnEarlierReleaseWithoutTimestampsCountsFromTheUpgrade() throws IOException {
+        log.stage(batch(RecordBatch.NO_TIMESTAMP), 0, AppendOrigin.CLIENT);
+        log.write();
+        clock.advance(Duration.ofDays(30));
+        assertExpiresAfter(Duration.ofDays(7));
+    }
+
+    @Test
+    void segmentsRollByArrival() throws IOException {
+        for (int year = 0; year < 10; year++) {
+            append(OLD - Duration.ofDays(365L * (10 - year)).toMillis());
+        }
+        assertThat(log.view().segmentCount()).isOne();
+        for (int day = 0; day < 8; day++) {
+            clock.advance(DAY);
+            append(OLD);
+        }
+        assertThat(log.view().segmentCount()).isEqualTo(2);
+    }
+
+    @Test
+    void theCompactionLagsCountFromTheArrival() throws IOException {
+        append(OLD);
+        log.roll();
+        CompactionConfig config = new CompactionConfig(0.5, DAY.toMillis(), 3 * DAY.toMillis(), 0);
+        assertThat(CleanableLog.range(log.view(), 0, 1, clock.wallMillis(), config)
+                        .dirtyBytes())
+                .isZero();
+        clock.advance(Duration.ofDays(2));
+        assertThat(CleanableLog.range(log.view(), 0, 1, clock.wallMillis(), config))
+                .matches(range -> range.dirtyBytes() > 0 && !range.overdue());
+    }
+
+    @Test
+    void aYearOfLateRecordsFitsTheLimitAndMakesNoneOlder() {
+        RecordBatch late = new RecordBatch(batch(OLD));
+        int minutes = 365 * 24 * 60;
+        ArrivalTimes times = ArrivalTimes.NONE;
+        for (int minute = 0; minute < minutes; minute++) {
+            times = LateRecords.stamp(
+                    times, late, minute, RetentionConfig.KEEP_ALL, SimClock.START_MILLIS + minute * 60_000L);
+        }
+        assertThat(ArrivalTimes.decode(times.encode())).isEqualTo(times);
+        for (int minute = 0; minute < minutes; minute += 97) {
+            long error = times.of(minute) - (SimClock.START_MILLIS + minute * 60_000L);
+            assertThat(error).isBetween(0L, 600_000 + (minutes - minute) * 60_000L / 12);
+        }
+    }
+
+    private void assertExpiresAfter(Duration time) throws IOException {
+        assertThat(firstKept()).isZero();
+        clock.advance(time.minusMillis(1));
+        assertThat(firstKept()).isZero();
+        clock.advance(Duration.ofMillis(1_002));
+        assertThat(firstKept()).isEqualTo(1);
+    }
+
+    private long firstKept() throws IOException {
+        ExpiryCheck expiry = new ExpiryCheck(0, ArrivalMarker.arrivalsSince(disk, ROOT, clock.wallMillis()));
+        return log.view()
+                .firstRetainedOffset(RetentionConfig.DEFAULT, log.view().logEndOffset(), clock.wallMillis(), expiry);
+    }
+
+    private Path copy() throws IOException {
+        Path copy = ROOT.resolve("t-1");
+        disk.createDirectories(copy);
+        for (String name : disk.list(DIRECTORY)) {
+            disk.replace(copy.resolve(name), disk.readAll(DIRECTORY.resolve(name)));
+        }
+        return copy;
+    }
+
+    private PartitionLog open(Path directory) throws IOException {
+        return PartitionLog.open(
+                new LogEnvironment(disk, clock, new SimRandom(3)),
+                directory,
+                new UUID(7, 8),
+                LogConfig.DEFAULT,
+                ProducerStateConfig.DEFAULT,
+                LogOpenContext.unknown());
+    }
+
+    private void append(long timestamp) throws IOException {
+        ByteBuf batch = batch(timestamp);
+        log.stampArrival(batch, AppendOrigin.CLIENT);
+        log.stage(batch, 0, AppendOrigin.CLIENT);
+        log.write();
+    }
+
+    private static ByteBuf batch(long timestamp) {
+        RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE);
+        builder.add(timestamp, null, new byte[20]);
+        return builder.build();
+    }
+}
