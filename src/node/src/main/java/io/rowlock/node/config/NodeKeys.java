@@ -236,7 +236,7 @@ public final class NodeKeys {
             "The time between two backups, from 1s to 1d. A restore loses the records since the last one.");
     static final NodeKey<Duration> BACKUP_RETENTION = new NodeKey<>(
             "rowlock.object-storage.backup-retention",
-            "24h",
+            "7d",
             duration(Duration.ofSeconds(1), Duration.ofDays(3_650)),
             "How long an earlier backup stays in the bucket, from 1s to 3650d.");
     public static final NodeKey<String> LINK_KEY = new NodeKey<>(

@@ -50,7 +50,7 @@ class BucketSettingsTest {
     void theUrlIsEnough() {
         assertThat(bucket(URL))
                 .isEqualTo(new BucketSettings(
-                        "s3://logs/prod", null, null, null, null, Duration.ofMinutes(5), Duration.ofHours(24)));
+                        "s3://logs/prod", null, null, null, null, Duration.ofMinutes(5), Duration.ofDays(7)));
     }
 
     @Test
