@@ -174,7 +174,7 @@ class TopicCommandTest extends OnOneNode {
 
         assertThat(run("topic delete-key people 42 --dry-run --json"))
                 .isEqualTo("[{\"partition\":0,\"values\":1},{\"partition\":2,\"values\":2}]\n");
-        assertThat(fail(2, "topic delete-key people 42")).contains("max.compaction.lag.ms", "--yes");
+        assertThat(fail(2, "topic delete-key people 42")).contains("--yes").doesNotContain("for ever");
         assertThat(fail(1, "topic delete-key people 43 --yes")).contains("No partition");
         assertThat(fail(2, "topic delete-key people ! --base64")).contains("not Base64");
         assertThat(run("consume people -e --json")).doesNotContain("\"value\":null");

@@ -60,8 +60,7 @@ public record DeletionPreview(long records, long bucketRecords, long compactedRe
                     + (bucketRecords > 0 ? ", including " + bucketRecords + " that only the bucket has." : "."));
         }
         if (compactedRecords > 0) {
-            sentences.add("Of about " + count(compactedRecords)
-                    + ", compaction keeps only the last one of each key, and none without a key.");
+            sentences.add("Of about " + count(compactedRecords) + ", compaction keeps only the last one of each key.");
         }
         if (!complete) {
             sentences.add("The change may delete records of partitions that could not be counted.");

@@ -65,7 +65,7 @@ final class LogErasure {
             CompactionConfig config = partition.settings().compaction();
             return "it is not compacted yet"
                     + (config != null && config.minLagMillis() > 0
-                            ? ", and min.compaction.lag.ms counts from the records' timestamps"
+                            ? ", and min.compaction.lag.ms counts from the records' timestamps or arrivals"
                             : "")
                     + failure;
         }

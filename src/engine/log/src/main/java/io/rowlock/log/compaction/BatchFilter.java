@@ -13,7 +13,7 @@ import java.util.Set;
 
 /**
  * Decides which batches and records compaction keeps, by the rules of Kafka's log cleaner (KIP-534 for tombstones and
- * markers). Batches must be passed in offset order. Not thread-safe.
+ * markers). Unlike Kafka, it keeps records without a key. Batches must be passed in offset order. Not thread-safe.
  */
 public final class BatchFilter {
 
@@ -119,7 +119,11 @@ public final class BatchFilter {
     /** Whether to keep a record of a batch whose decision was {@link Decision#FILTER}. */
     public boolean shouldRetainRecord(RecordBatch batch, RecordReader record) {
         ByteBuf key = record.key();
-        if (key == null || record.offset() < offsets.get(key)) {
+        if (key == null) {
+            // It dates from before the topic was compacted, and no later record replaces it.
+            return true;
+        }
+        if (record.offset() < offsets.get(key)) {
             return false;
         }
         boolean expired = batch.deleteHorizon() != RecordBatch.NO_TIMESTAMP && hasReachedHorizon(batch);

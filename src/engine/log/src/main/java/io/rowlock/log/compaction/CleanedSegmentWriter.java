@@ -22,7 +22,7 @@ import java.nio.file.Path;
  * Writes the batches that compaction keeps into one new segment. The files have the suffix {@code .cleaned}, so
  * recovery never loads them. Not thread-safe.
  */
-final class CleanedSegmentWriter implements Closeable {
+final class CleanedSegmentWriter implements CleanedBatches, Closeable {
 
     private final LogEnvironment environment;
     private final Disk disk;
@@ -60,7 +60,8 @@ final class CleanedSegmentWriter implements Closeable {
     }
 
     /** Appends a copy of the batch. Its offsets must follow those of the previous batch. */
-    void append(RecordBatch batch) throws IOException {
+    @Override
+    public void append(RecordBatch batch) throws IOException {
         int relativeOffset = (int) (batch.lastOffset() - baseOffset);
         if (batch.maxTimestamp() > maxTimestamp) {
             maxTimestamp = batch.maxTimestamp();
@@ -81,7 +82,8 @@ final class CleanedSegmentWriter implements Closeable {
     }
 
     /** Indexes the transaction whose abort marker was appended last. */
-    void addAborted(AbortedTransaction transaction) {
+    @Override
+    public void addAborted(AbortedTransaction transaction) {
         aborted = aborted.append(transaction);
     }
 
@@ -91,7 +93,8 @@ final class CleanedSegmentWriter implements Closeable {
     }
 
     /** The bytes appended so far. */
-    int size() {
+    @Override
+    public int size() {
         return size;
     }
 

@@ -8,7 +8,7 @@ public final class CompactionStats {
     private long bytesWritten;
     private long recordsRetained;
     private long recordsRemoved;
-    private long recordsWithoutKey;
+
     private long mapBytes;
 
     void addMapped(long bytes, long mapBytesNow) {
@@ -27,10 +27,6 @@ public final class CompactionStats {
 
     void addRemoved(int records) {
         recordsRemoved += records;
-    }
-
-    void addWithoutKey() {
-        recordsWithoutKey++;
     }
 
     /** The bytes of dirty records that were read to build the offset map. */
@@ -53,11 +49,6 @@ public final class CompactionStats {
 
     public long recordsRemoved() {
         return recordsRemoved;
-    }
-
-    /** The removed records that had no key, and so date from before the topic was compacted. */
-    public long recordsWithoutKey() {
-        return recordsWithoutKey;
     }
 
     /** The peak size of the offset map, in bytes. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One compaction of one log. It first builds the offset map from the dirty records, then rewrites the segments group by
- * group. The work is split into steps, so that the caller can pause or stop. Not thread-safe, and blocks on the disk.
+ * group, unless a search finds nothing to change. The work is split into steps, so that the caller can pause or stop. Not thread-safe, and blocks on the disk.
  *
  * <p>A step throws:
  * <ul>
@@ -57,6 +57,13 @@ public final class LogCompaction {
     private List<List<Segment>> groups = List.of();
     private int nextGroup;
     private @Nullable SegmentGroupCleaner groupCleaner;
+    private @Nullable CleanedSegmentWriter writer;
+
+    /** Whether the log has grown enough that merging its segments is worth a rewrite. */
+    private final boolean mayMerge;
+
+    /** True while a first pass, which writes nothing, has found nothing to change. */
+    private boolean searching;
 
     /**
      * Prepares to clean {@code range} of the log in {@code input}.
@@ -79,6 +86,7 @@ public final class LogCompaction {
         this.nowMillis = environment.clock().wallMillis();
         this.bufferBytes = bufferBytes;
         this.from = range.from();
+        this.mayMerge = range.dirtyRatio() > config.minCleanableRatio();
         long until = Math.min(range.until(), input.firstUnstableOffset());
         CleanableRange decided = new CleanableRange(
                 range.from(), Math.max(range.from(), until), range.cleanBytes(), range.dirtyBytes(), range.overdue());
@@ -107,7 +115,7 @@ public final class LogCompaction {
         }
         BatchFilter decisions = batchFilter;
         if (decisions == null) {
-            decisions = plan();
+            decisions = planFirstPass();
             batchFilter = decisions;
         }
         SegmentGroupCleaner group = groupCleaner;
@@ -119,16 +127,52 @@ public final class LogCompaction {
             groupCleaner = group;
         }
         long moved = group.step(bytes);
-        if (!group.isDone()) {
-            return new Step(moved, null, false);
+        if (searching && group.hasChanged()) {
+            group.close();
+            groupCleaner = null;
+            searching = false;
+            batchFilter = planRewrite();
         }
-        SegmentReplacement replacement = group.finish();
-        groupCleaner = null;
-        return new Step(moved, replacement, false);
+        return new Step(moved, groupCleaner != null && group.isDone() ? finish(group) : null, false);
     }
 
-    private BatchFilter plan() {
+    /** Returns the replacement for the group, or null if nothing changed. */
+    private @Nullable SegmentReplacement finish(SegmentGroupCleaner group) throws IOException {
+        CleanedSegmentWriter written = writer;
+        if (written == null || !group.hasChanged()) {
+            discardGroup();
+            return null;
+        }
+        Segment cleaned = written.finish();
+        written.close();
+        writer = null;
+        groupCleaner = null;
+        return new SegmentReplacement(disk, group.group(), List.of(cleaned));
+    }
+
+    private void discardGroup() throws IOException {
+        if (groupCleaner != null) {
+            groupCleaner.close();
+            groupCleaner = null;
+        }
+        if (writer != null) {
+            writer.discard();
+            writer = null;
+        }
+    }
+
+    private BatchFilter planFirstPass() {
+        BatchFilter decisions = planRewrite();
+        searching = !mayMerge || groups.stream().allMatch(group -> group.size() == 1);
+        if (searching) {
+            groups = groups.stream().flatMap(List::stream).map(List::of).toList();
+        }
+        return decisions;
+    }
+
+    private BatchFilter planRewrite() {
         LogView view = input.view();
+        nextGroup = 0;
         // If nothing new was mapped, there is nothing to clean yet.
         List<Segment> all = mapBuilder.mappedUntil() > from ? segments(0, mapBuilder.mappedUntil()) : List.of();
         List<SegmentSummary> described = new ArrayList<>();
@@ -160,15 +204,25 @@ public final class LogCompaction {
 
     private SegmentGroupCleaner begin(List<Segment> group, BatchFilter decisions) throws IOException {
         long needed = group.stream().mapToLong(Segment::size).sum();
-        if (disk.usableBytes(input.directory()) < needed) {
+        if (!searching && disk.usableBytes(input.directory()) < needed) {
             throw new DiskFullException("compaction needs " + needed + " bytes of free disk space", null);
         }
         long base = group.get(0).baseOffset();
         decisions.onSnapshot(new ProducerStateStore(disk, input.directory()).producersInTransaction(base));
-        CleanedSegmentWriter writer = new CleanedSegmentWriter(
-                environment, input.directory(), base, input.config().indexIntervalBytes(), bufferBytes);
         long horizon = saturatedSum(nowMillis, config.deleteRetentionMillis());
-        return new SegmentGroupCleaner(disk, input.view(), group, decisions, writer, stats, horizon, bufferBytes);
+        if (searching) {
+            return new SegmentGroupCleaner(
+                    input.view(),
+                    group,
+                    decisions,
+                    CleanedBatches.DISCARDED,
+                    new CompactionStats(),
+                    horizon,
+                    bufferBytes);
+        }
+        writer = new CleanedSegmentWriter(
+                environment, input.directory(), base, input.config().indexIntervalBytes(), bufferBytes);
+        return new SegmentGroupCleaner(input.view(), group, decisions, writer, stats, horizon, bufferBytes);
     }
 
     private static long saturatedSum(long a, long b) {
@@ -187,9 +241,6 @@ public final class LogCompaction {
     /** Releases the files and deletes a partly written segment. */
     public void close() throws IOException {
         mapBuilder.close();
-        if (groupCleaner != null) {
-            groupCleaner.discard();
-            groupCleaner = null;
-        }
+        discardGroup();
     }
 }

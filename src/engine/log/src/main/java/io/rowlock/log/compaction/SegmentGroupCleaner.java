@@ -4,7 +4,6 @@ import io.rowlock.log.LogView;
 import io.rowlock.log.segment.Segment;
 import io.rowlock.log.transaction.AbortedTransaction;
 import io.rowlock.log.transaction.TransactionIndexEntries;
-import io.rowlock.ports.Disk;
 import io.rowlock.protocol.record.BatchRewriter;
 import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
@@ -17,11 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Merges adjacent segments into one, without the records that the {@link BatchFilter} removes. Not thread-safe. */
 final class SegmentGroupCleaner implements Closeable {
 
-    private final Disk disk;
     private final LogView view;
     private final List<Segment> group;
     private final BatchFilter batchFilter;
-    private final CleanedSegmentWriter writer;
+    private final CleanedBatches writer;
     private final CompactionStats stats;
     private final long newDeleteHorizon;
     private final int bufferBytes;
@@ -37,15 +35,14 @@ final class SegmentGroupCleaner implements Closeable {
 
     /** @param newHorizon the delete horizon for tombstones and markers that have none yet, in milliseconds */
     SegmentGroupCleaner(
-            Disk disk,
             LogView view,
             List<Segment> group,
             BatchFilter batchFilter,
-            CleanedSegmentWriter writer,
+            CleanedBatches writer,
             CompactionStats stats,
             long newHorizon,
             int bufferBytes) {
-        this.disk = disk;
+
         this.view = view;
         this.group = group;
         this.batchFilter = batchFilter;
@@ -122,9 +119,7 @@ final class SegmentGroupCleaner implements Closeable {
             while (reader.next()) {
                 if (batch.isControl() || batchFilter.shouldRetainRecord(batch, reader)) {
                     rewriter.retain(reader);
-                    hasTombstones |= batch.isControl() || reader.value() == null;
-                } else if (reader.key() == null) {
-                    stats.addWithoutKey();
+                    hasTombstones |= batch.isControl() || (reader.key() != null && reader.value() == null);
                 }
             }
         } catch (InvalidRecordsException e) {
@@ -159,22 +154,13 @@ final class SegmentGroupCleaner implements Closeable {
         }
     }
 
-    /** Returns the replacement for the group, or null if nothing changed. */
-    @Nullable
-    SegmentReplacement finish() throws IOException {
-        if (!changed) {
-            writer.discard();
-            return null;
-        }
-        Segment cleaned = writer.finish();
-        writer.close();
-        return new SegmentReplacement(disk, group, List.of(cleaned));
+    /** Whether the batches so far differ from the group's, or merge its segments. */
+    boolean hasChanged() {
+        return changed;
     }
 
-    /** Deletes the partly written segment. */
-    void discard() throws IOException {
-        close();
-        writer.discard();
+    List<Segment> group() {
+        return group;
     }
 
     @Override

@@ -88,14 +88,14 @@ class BatchFilterTest {
     }
 
     @Test
-    void retainsTheLastRecordOfEachKeyAndRemovesRecordsWithoutKeys() throws InvalidRecordsException {
+    void retainsTheLastRecordOfEachKeyAndRecordsWithoutKeys() throws InvalidRecordsException {
         RecordBatch batch = batch(at(10).add(1, bytes("a"), VALUE)
                 .add(1, bytes("b"), VALUE)
                 .add(1, bytes(null), VALUE)
                 .add(1, bytes("c"), VALUE));
         map("a", 10);
         map("b", 12);
-        assertThat(kept(retention(100), batch)).containsExactly(10L, 13L);
+        assertThat(kept(retention(100), batch)).containsExactly(10L, 12L, 13L);
         assertThat(retention(11).decide(batch)).isEqualTo(Decision.FILTER);
         assertThat(retention(10).decide(batch))
                 .as("from here on nothing is mapped")

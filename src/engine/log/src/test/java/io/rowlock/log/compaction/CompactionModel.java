@@ -95,8 +95,7 @@ final class CompactionModel {
                 assertThat(held).as("an open transaction").containsKey(offset);
             } else if (held.containsKey(offset)) {
                 boolean stale = offset < cleanedUntil
-                        && (key == null
-                                || transactions.outcome(offset) == TransactionModel.Outcome.ABORTED
+                        && (transactions.outcome(offset) == TransactionModel.Outcome.ABORTED
                                 || lastCleaned.getOrDefault(key, offset) > offset);
                 assertThat(stale)
                         .as("offset %d is there after a compaction to %d", offset, cleanedUntil)
@@ -109,6 +108,9 @@ final class CompactionModel {
                 assertThat(nowMillis).as("tombstone %d", offset).isGreaterThanOrEqualTo(since + deleteRetention);
             } else {
                 assertThat(cleanedAt).as("missing record").containsKey(offset);
+                assertThat(key != null || transactions.outcome(offset) == TransactionModel.Outcome.ABORTED)
+                        .as("the record without a key at offset %d is gone", offset)
+                        .isTrue();
             }
         });
         return held;

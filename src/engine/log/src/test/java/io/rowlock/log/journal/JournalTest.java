@@ -4,6 +4,8 @@ import static io.rowlock.log.journal.JournaledNode.syncFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rowlock.log.AppendOrigin;
+import io.rowlock.log.Batches;
 import io.rowlock.log.CorruptLogException;
 import io.rowlock.log.LogFailedException;
 import io.rowlock.log.PartitionLog;
@@ -158,6 +160,8 @@ class JournalTest {
     @Test
     void compactionWaitsForTheReleaseOfASegmentThatRolledAtTheRecoveryPoint() throws IOException {
         PartitionLog log = warmLog(0);
+        log.stage(Batches.plain(1, 1), 0, AppendOrigin.CLIENT);
+        log.stage(Batches.plain(1, 1), 0, AppendOrigin.CLIENT);
         appendAndCommit(log);
         JournaledNode.checkpoint(log);
         log.roll();

@@ -74,7 +74,11 @@ public final class TopicSettings {
         cleanupPolicy = Set.of(values.apply(TopicConfigs.CLEANUP_POLICY).split(","));
         minCleanableDirtyRatio = Double.parseDouble(values.apply(TopicConfigs.MIN_CLEANABLE_DIRTY_RATIO));
         minCompactionLagMs = Long.parseLong(values.apply(TopicConfigs.MIN_COMPACTION_LAG_MS));
-        maxCompactionLagMs = Long.parseLong(values.apply(TopicConfigs.MAX_COMPACTION_LAG_MS));
+        String maxLag = values.apply(TopicConfigs.MAX_COMPACTION_LAG_MS);
+        // The default yields to a longer minimum, which somebody has chosen.
+        maxCompactionLagMs = Math.max(
+                Long.parseLong(maxLag),
+                maxLag.equals(TopicConfigs.MAX_COMPACTION_LAG_MS.defaultValue()) ? minCompactionLagMs : 0);
         deleteRetentionMs = Long.parseLong(values.apply(TopicConfigs.DELETE_RETENTION_MS));
         retentionMs = Long.parseLong(values.apply(TopicConfigs.RETENTION_MS));
         retentionBytes = Long.parseLong(values.apply(TopicConfigs.RETENTION_BYTES));

@@ -32,11 +32,20 @@ class KafkaSettingsTest {
 
     /** With Kafka's defaults, a queue would give records up, and one disk would have the only copy. */
     private static final Map<String, String> OWN_DEFAULTS = Map.of(
-            "default.replication.factor", "3",
-            "min.insync.replicas", "2",
-            "errors.deadletterqueue.auto.create.topics.enable", "true",
-            "group.share.delivery.count.limit", "20",
-            "group.share.max.delivery.count.limit", "25");
+            "default.replication.factor",
+            "3",
+            "min.insync.replicas",
+            "2",
+            "max.compaction.lag.ms",
+            "604800000",
+            "log.cleaner.max.compaction.lag.ms",
+            "604800000",
+            "errors.deadletterqueue.auto.create.topics.enable",
+            "true",
+            "group.share.delivery.count.limit",
+            "20",
+            "group.share.max.delivery.count.limit",
+            "25");
 
     static Stream<Arguments> kafkaTopicSettings() throws IOException {
         return lines("kafka-topic-settings.tsv");

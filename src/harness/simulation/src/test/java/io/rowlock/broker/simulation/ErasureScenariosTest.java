@@ -104,6 +104,23 @@ class ErasureScenariosTest {
     }
 
     @Test
+    void theDefaultLagErasesAValueFromAnIdleTopicAndKeepsRecordsWithoutAKey() {
+        start(Map.of());
+        site.produce(
+                PEOPLE,
+                null,
+                new RecordBatchBuilder(CompressionType.NONE)
+                        .add(site.clock().wallMillis(), null, "no key".getBytes(StandardCharsets.UTF_8)));
+        put(null);
+        long deletedAt = site.clock().wallMillis();
+        alter("cleanup.policy", "compact");
+        site.advance(2);
+        assertBecomesFinal(site.topic(PEOPLE).id().toString(), deletedAt);
+        assertThat(site.read(PEOPLE)).contains("null=no key");
+        assertThat(StoredBytes.of(site.bucket).toString()).contains("no key");
+    }
+
+    @Test
     void aTrimBeforeTheCompactionDoesNotHideTheValueFromIt() {
         start(Map.of(
                 "cleanup.policy",
@@ -151,7 +168,7 @@ class ErasureScenariosTest {
 
     @Test
     void tieringDoesNotServeWhatCompactionHasRemoved() {
-        start(BackupScenarios.COMPACTED);
+        start(BackupScenarios.with(BackupScenarios.COMPACTED, "max.compaction.lag.ms", Long.toString(Long.MAX_VALUE)));
         put(null);
         IntStream.range(0, 3).forEach(i -> site.write(PEOPLE, "later" + i));
         List<String> compacted = site.read(PEOPLE);

@@ -28,6 +28,10 @@ public enum AcceptedDifference {
             "DescribeConfigs reports an unset min.insync.replicas as a default value",
             "Kafka stores a cluster-wide dynamic value for its eligible leader replicas (KIP-966)",
             d -> d.element().contains("/min.insync.replicas") && d.path().matches(".*(source|synonyms\\[\\])")),
+    FINITE_COMPACTION_LAG(
+            "`max.compaction.lag.ms` is 7 days by default",
+            "with Kafka's default, a compacted topic can keep a deleted value for ever",
+            d -> d.element().contains("/max.compaction.lag.ms") && d.rowlock().contains("604800000")),
     VALIDATED_TOPIC_ID(
             "CreateTopics with `validate_only` returns no topic id",
             "Kafka returns an id that no topic will ever have",

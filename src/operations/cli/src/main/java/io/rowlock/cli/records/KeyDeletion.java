@@ -100,7 +100,8 @@ public final class KeyDeletion {
                     + " is not compacted, so a tombstone would delete nothing. See rowlock topic trim.");
         }
         if (Long.toString(Long.MAX_VALUE).equals(settings.get("max.compaction.lag.ms"))) {
-            terminal.note("The topic has no max.compaction.lag.ms, so its log may keep the deleted values for ever.");
+            terminal.note(
+                    "The topic's max.compaction.lag.ms is unlimited, so its log may keep the deleted values for ever.");
         }
     }
 

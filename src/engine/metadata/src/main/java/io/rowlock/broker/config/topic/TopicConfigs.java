@@ -198,10 +198,10 @@ public final class TopicConfigs {
             .brokerName("log.cleaner.min.compaction.lag.ms")
             .documented("The minimum age of a record before it can be compacted, in milliseconds.");
 
-    public static final Setting MAX_COMPACTION_LAG_MS = Setting.named("max.compaction.lag.ms", LONG, UNBOUNDED)
+    public static final Setting MAX_COMPACTION_LAG_MS = Setting.named("max.compaction.lag.ms", LONG, "604800000")
             .validatedBy(atLeast(1))
             .brokerName("log.cleaner.max.compaction.lag.ms")
-            .documented("The maximum time that a record stays ineligible for compaction, in milliseconds.");
+            .documented("How often the cluster erases overwritten and deleted values at the least, in milliseconds.");
 
     public static final Setting MIN_CLEANABLE_DIRTY_RATIO = Setting.named("min.cleanable.dirty.ratio", DOUBLE, "0.5")
             .validatedBy(ratio())

@@ -262,13 +262,7 @@ public final class LogCleaner implements CompactionJob.Cleaner {
         CompactionStats stats = compaction.stats();
         done.increment();
         bytesRead.add(stats.bytesRead());
-        if (stats.recordsWithoutKey() > 0) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "Compaction of {0} has deleted records without a key: {1}",
-                    partition,
-                    Long.toString(stats.recordsWithoutKey()));
-        }
+
         LOG.log(
                 System.Logger.Level.DEBUG,
                 "Compacted {0} up to offset {1}: {2} bytes read, {3} bytes written, {4} records removed, "

@@ -17,7 +17,6 @@ import io.rowlock.protocol.record.InvalidRecordsException;
 import io.rowlock.protocol.record.RecordBatch;
 import io.rowlock.protocol.record.RecordReader;
 import io.rowlock.testkit.DiskFaults;
-import io.rowlock.testkit.LoggedWarnings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -51,10 +50,7 @@ class LogCleanerTest {
     private void write(Partition partition, int rounds) {
         for (int i = 0; i < rounds * 4; i++) {
             node.append(partition, 1, SimulatedPartitions.keyed("k" + i % 4, "v" + i));
-            while (!node.syncs.isEmpty()) {
-                node.syncs.remove().run();
-                node.owner.runAll();
-            }
+            syncAll();
         }
     }
 
@@ -101,17 +97,38 @@ class LogCleanerTest {
     }
 
     @Test
-    void warnsOfDeletedRecordsWithoutAKey() throws IOException, InvalidRecordsException {
+    void keepsRecordsWithoutAKey() throws IOException, InvalidRecordsException {
         node.start();
         Partition partition = node.assign(TOPIC);
         node.append(partition, 1, SimulatedPartitions.batch(3));
         write(partition, 10);
 
-        try (LoggedWarnings warnings = new LoggedWarnings(LogCleaner.class.getName())) {
-            round();
+        round();
+        assertThat(read(partition)).containsKeys(0L, 1L, 2L).doesNotContainKey(3L);
+    }
 
-            assertThat(read(partition)).doesNotContainKeys(0L, 1L, 2L);
-            assertThat(warnings.messages()).singleElement().asString().endsWith("records without a key: 3");
+    @Test
+    void anOverdueLogIsRewrittenOnlyIfItHasSomethingToRemove() throws IOException, InvalidRecordsException {
+        node.compaction = new CompactionConfig(1, 0, 1, 1000);
+        node.start();
+        Partition partition = node.assign(TOPIC);
+        for (int i = 0; i < 20; i++) {
+            node.append(partition, 1, SimulatedPartitions.keyed("k" + (3 + i), "first"));
+        }
+        syncAll();
+        round();
+        assertThat(cleaned()).contains("t 0 ");
+        assertThat(files(".deleted")).isZero();
+
+        write(partition, 4);
+        round();
+        assertThat(read(partition)).doesNotContainKey(0L).containsKey(1L);
+    }
+
+    private void syncAll() {
+        while (!node.syncs.isEmpty()) {
+            node.syncs.remove().run();
+            node.owner.runAll();
         }
     }
 
